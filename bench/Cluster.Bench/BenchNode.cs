@@ -36,7 +36,8 @@ internal sealed class BenchNode : IAsyncDisposable
     public IUserData Users => _host.Services.GetRequiredService<IUserData>();
 
     /// <inheritdoc cref="Rooms" />
-    public IEntities<Account, Deposit, Deposited> Accounts => _host.Services.GetRequiredService<IEntities<Account, Deposit, Deposited>>();
+    public IEntities<Account, Deposit, Deposited> Accounts =>
+        _host.Services.GetRequiredService<IEntities<Account, Deposit, Deposited>>();
 
     public StoreAddress Store => _host.Services.GetRequiredService<NodeState>().Store;
 
@@ -45,29 +46,43 @@ internal sealed class BenchNode : IAsyncDisposable
     /// <param name="folder">For its data.</param>
     /// <param name="postgres">Connection string; null: an SQLite file in the folder.</param>
     /// <param name="settings">As on a command line; with <see cref="BenchJob.Wanted"/> it runs jobs.</param>
-    public static async Task<BenchNode> StartAsync(string name, string folder, string? postgres, params string[] settings)
+    public static async Task<BenchNode> StartAsync(
+        string name,
+        string folder,
+        string? postgres,
+        params string[] settings
+    )
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true).SetMinimumLevel(LogLevel.Warning);
         builder.Logging.AddFilter("Akka.Hosting", LogLevel.None);
-        builder.Services.Configure<Microsoft.Extensions.Logging.Console.ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
-        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["Cluster:Node:Name"] = name,
-            ["Cluster:Data"] = folder,
-            ["Cluster:Secret"] = "only-for-benches",
-            [postgres is null ? "Cluster:Store:Sqlite" : "Cluster:Store:Postgres"] = postgres ?? Path.Combine(folder, "cluster.db"),
-        }).AddCommandLine(settings);
+        builder.Services.Configure<Microsoft.Extensions.Logging.Console.ConsoleLoggerOptions>(console =>
+            console.LogToStandardErrorThreshold = LogLevel.Trace
+        );
+        builder
+            .Configuration.AddInMemoryCollection(
+                new Dictionary<string, string?>
+                {
+                    ["Cluster:Node:Name"] = name,
+                    ["Cluster:Data"] = folder,
+                    ["Cluster:Secret"] = "only-for-benches",
+                    [postgres is null ? "Cluster:Store:Sqlite" : "Cluster:Store:Postgres"] = postgres
+                        ?? Path.Combine(folder, "cluster.db"),
+                }
+            )
+            .AddCommandLine(settings);
         builder.Services.AddClusterServices();
-        builder.Services.AddAkka("bench", akka => WithWork(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")))
-            .WithChatRooms()
-            .WithPresence()
-            .ConfigureLoggers(loggers =>
-            {
-                loggers.ClearLoggers();
-                loggers.AddLoggerFactory();
-                loggers.LogLevel = Akka.Event.LogLevel.WarningLevel;
-            }));
+        builder.Services.AddAkka("bench", akka =>
+            WithWork(akka.WithClusterNode(builder.Configuration.GetSection("Cluster")))
+                .WithChatRooms()
+                .WithPresence()
+                .ConfigureLoggers(loggers =>
+                {
+                    loggers.ClearLoggers();
+                    loggers.AddLoggerFactory();
+                    loggers.LogLevel = Akka.Event.LogLevel.WarningLevel;
+                })
+        );
         var host = builder.Build();
         await host.StartAsync().ConfigureAwait(false);
         return new BenchNode(host);

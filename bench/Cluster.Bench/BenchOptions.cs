@@ -15,12 +15,25 @@ namespace ActorCluster.Bench;
 /// <param name="Postgres">On PostgreSQL, where a row has no second name for that.</param>
 /// <param name="Input">File of meetings, where a row takes one; null: the one that comes with the bench.</param>
 /// <param name="Json">Nothing but lines of JSON on standard output.</param>
-internal sealed record BenchOptions(string Name, int Rooms, int Callers, double Seconds, int Runs, int Nodes, int Kill, bool Peer, bool Postgres, string? Input, bool Json)
+internal sealed record BenchOptions(
+    string Name,
+    int Rooms,
+    int Callers,
+    double Seconds,
+    int Runs,
+    int Nodes,
+    int Kill,
+    bool Peer,
+    bool Postgres,
+    string? Input,
+    bool Json
+)
 {
-    public const string Usage = "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] " +
-        "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] " +
-        "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] " +
-        "[--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
+    public const string Usage =
+        "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] "
+        + "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] "
+        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] "
+        + "[--server FILE] [--no-index] [--peer] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
     public Shape Shape { get; init; } = Shape.Medium;
@@ -67,7 +80,8 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
         for (var i = 0; i < arguments.Count; i++)
         {
             var argument = arguments[i];
-            string Value() => ++i < arguments.Count ? arguments[i] : throw new ArgumentException($"{argument} needs a value.");
+            string Value() =>
+                ++i < arguments.Count ? arguments[i] : throw new ArgumentException($"{argument} needs a value.");
             options = argument switch
             {
                 "--json" => options with { Json = true },
@@ -90,16 +104,26 @@ internal sealed record BenchOptions(string Name, int Rooms, int Callers, double 
                 "--runs" => options with { Runs = Number(argument, Value(), 1, 1_000) },
                 "--nodes" => options with { Nodes = Number(argument, Value(), 2, 30) },
                 "--kill" => options with { Kill = Number(argument, Value(), 0, 30) },
-                "--seconds" => options with { Seconds = double.TryParse(Value(), CultureInfo.InvariantCulture, out var s) && s is >= 0.1 and <= 600 ? s : throw new ArgumentException("--seconds takes 0.1 to 600.") },
-                _ when argument.StartsWith("--", StringComparison.Ordinal) || options.Name.Length > 0 => throw new ArgumentException($"'{argument}' is not known."),
+                "--seconds" => options with
+                {
+                    Seconds =
+                        double.TryParse(Value(), CultureInfo.InvariantCulture, out var s) && s is >= 0.1 and <= 600
+                            ? s
+                            : throw new ArgumentException("--seconds takes 0.1 to 600."),
+                },
+                _ when argument.StartsWith("--", StringComparison.Ordinal) || options.Name.Length > 0 =>
+                    throw new ArgumentException($"'{argument}' is not known."),
                 _ => options with { Name = argument },
             };
         }
         return options.Name.Length > 0 ? options : throw new ArgumentException("Name a bench.");
     }
 
-    private static string Existing(string file) => File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.");
+    private static string Existing(string file) =>
+        File.Exists(file) ? file : throw new ArgumentException($"There is no file '{file}'.");
 
     private static int Number(string name, string text, int least, int most) =>
-        int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most ? number : throw new ArgumentException($"{name} takes {least} to {most}, not '{text}'.");
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most
+            ? number
+            : throw new ArgumentException($"{name} takes {least} to {most}, not '{text}'.");
 }

@@ -30,13 +30,22 @@ internal sealed class Callers
     /// <param name="timed">Measure each operation; costs two readings of the clock.</param>
     /// <param name="others">Other processes that work in the window.</param>
     /// <param name="operation">One operation of a caller: its number, and how many it has done. Not an async method, whose own state would be counted in.</param>
-    public static async Task<(Window Window, Callers Callers)> RunAsync(int callers, double seconds, bool timed, int[] others, Func<int, long, ValueTask<int>> operation)
+    public static async Task<(Window Window, Callers Callers)> RunAsync(
+        int callers,
+        double seconds,
+        bool timed,
+        int[] others,
+        Func<int, long, ValueTask<int>> operation
+    )
     {
         var all = new Callers(callers, timed);
         var close = Window.Open(others);
         var until = Stopwatch.GetTimestamp() + (long)(seconds * Stopwatch.Frequency);
         var open = new Gate();
-        var running = Enumerable.Range(0, callers).Select(caller => Task.Run(() => all.LoopAsync(caller, open, operation))).ToArray();
+        var running = Enumerable
+            .Range(0, callers)
+            .Select(caller => Task.Run(() => all.LoopAsync(caller, open, operation)))
+            .ToArray();
         await Task.Delay(Stopwatch.GetElapsedTime(Stopwatch.GetTimestamp(), until)).ConfigureAwait(false);
         open.IsOpen = false;
         var window = close(all.Total);

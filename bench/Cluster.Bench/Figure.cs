@@ -24,36 +24,47 @@ internal sealed record Figure(string Bench, double Value, string Unit)
     public IReadOnlyDictionary<string, JsonNode?> Config { get; init; } = new Dictionary<string, JsonNode?>();
 
     /// <summary>A rate of ours beside that of a yardstick, from windows that were taken in turns.</summary>
-    public static Figure Beside(string bench, string unit, IReadOnlyList<Window> ours, IReadOnlyList<Window> theirs) => new(bench, Window.Median(ours.Select(w => w.Rate)), unit)
-    {
-        Yardstick = Window.Median(theirs.Select(w => w.Rate)),
-        Ratio = Window.Median(ours.Zip(theirs, (our, their) => our.Rate / their.Rate)),
-        CpuUsPerOp = Window.Median(ours.Select(w => w.CpuUsPerOp)),
-        Steal = ours.Concat(theirs).Average(w => w.Steal),
-    };
+    public static Figure Beside(string bench, string unit, IReadOnlyList<Window> ours, IReadOnlyList<Window> theirs) =>
+        new(bench, Window.Median(ours.Select(w => w.Rate)), unit)
+        {
+            Yardstick = Window.Median(theirs.Select(w => w.Rate)),
+            Ratio = Window.Median(ours.Zip(theirs, (our, their) => our.Rate / their.Rate)),
+            CpuUsPerOp = Window.Median(ours.Select(w => w.CpuUsPerOp)),
+            Steal = ours.Concat(theirs).Average(w => w.Steal),
+        };
 
     public string ToJson()
     {
-        var line = new JsonObject { ["bench"] = Bench, ["value"] = Round(Value), ["unit"] = Unit };
+        var line = new JsonObject
+        {
+            ["bench"] = Bench,
+            ["value"] = Round(Value),
+            ["unit"] = Unit,
+        };
         Add("p50_us", P50Us);
         Add("p99_us", P99Us);
         line["yardstick"] = Yardstick is { } yardstick ? Round(yardstick) : null;
         line["ratio"] = Ratio is { } ratio ? Round(ratio) : null;
         Add("cpu_us_per_op", CpuUsPerOp);
         Add("steal", Steal);
-        foreach (var (name, value) in More) line[name] = Round(value);
+        foreach (var (name, value) in More)
+            line[name] = Round(value);
         var config = new JsonObject();
-        foreach (var (name, value) in Config) config[name] = value?.DeepClone();
+        foreach (var (name, value) in Config)
+            config[name] = value?.DeepClone();
         line["config"] = config;
         return line.ToJsonString();
 
         void Add(string name, double? value)
         {
-            if (value is { } given) line[name] = Round(given);
+            if (value is { } given)
+                line[name] = Round(given);
         }
     }
 
     /// <summary>Four significant digits: more would be noise.</summary>
     private static double Round(double value) =>
-        value == 0 || !double.IsFinite(value) ? 0 : Math.Abs(value) >= 1000 ? Math.Round(value) : Math.Round(value, Math.Clamp(3 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 8));
+        value == 0 || !double.IsFinite(value) ? 0
+        : Math.Abs(value) >= 1000 ? Math.Round(value)
+        : Math.Round(value, Math.Clamp(3 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 8));
 }

@@ -22,25 +22,48 @@ internal static class History
     /// <param name="messages">How many, in all rooms.</param>
     /// <param name="member">The one member of a room.</param>
     /// <param name="message">The next message of a room.</param>
-    public static async Task WriteAsync(StoreAddress store, int messages, Func<int, string> member, Func<int, SaidEvent> message)
+    public static async Task WriteAsync(
+        StoreAddress store,
+        int messages,
+        Func<int, string> member,
+        Func<int, SaidEvent> message
+    )
     {
         const int MessagesInARow = 10;
         using var writer = IStoreWriter.For(store);
         var (rows, now) = (new RoomRows(store), DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
-        await ToAllAsync(room => Work(room, [Entry(1, new CreatedEvent(member(room)))], [rows.Member(IdOf(room), new MemberChange(member(room), 1))])).ConfigureAwait(false);
+        await ToAllAsync(room =>
+                Work(
+                    room,
+                    [Entry(1, new CreatedEvent(member(room)))],
+                    [rows.Member(IdOf(room), new MemberChange(member(room), 1))]
+                )
+            )
+            .ConfigureAwait(false);
         for (var seq = 2; seq - 2 < messages / Rooms; seq += MessagesInARow)
-            await ToAllAsync(room => Work(room, [.. Enumerable.Range(seq, MessagesInARow).Select(each => Entry(each, message(room)))], [])).ConfigureAwait(false);
+            await ToAllAsync(room =>
+                    Work(
+                        room,
+                        [.. Enumerable.Range(seq, MessagesInARow).Select(each => Entry(each, message(room)))],
+                        []
+                    )
+                )
+                .ConfigureAwait(false);
 
-        Task ToAllAsync(Func<int, EventsWork> work) => Task.WhenAll(Enumerable.Range(0, Rooms).Select(room => writer.WriteAsync(work(room))));
+        Task ToAllAsync(Func<int, EventsWork> work) =>
+            Task.WhenAll(Enumerable.Range(0, Rooms).Select(room => writer.WriteAsync(work(room))));
 
         JournalEntry Entry(int seq, RoomEvent happened)
         {
-            var (serializer, manifest, bytes) = RoomWire.Stored(new StoredEvent(happened, now, default, 1) { Messages = seq - 1 });
+            var (serializer, manifest, bytes) = RoomWire.Stored(
+                new StoredEvent(happened, now, default, 1) { Messages = seq - 1 }
+            );
             return new JournalEntry(seq, serializer, manifest, bytes);
         }
     }
 
     private static string IdOf(int room) => RoomJournal.IdOf(RoomOf(room));
 
-    private static EventsWork Work(int room, JournalEntry[] entries, StoreStatement[] beside) => new(IdOf(room), entries, followsOn: false, default, beside);
+    private static EventsWork Work(int room, JournalEntry[] entries, StoreStatement[] beside) =>
+        new(IdOf(room), entries, followsOn: false, default, beside);
 }

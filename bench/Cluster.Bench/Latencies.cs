@@ -18,7 +18,8 @@ internal sealed class Latencies
         for (var bucket = 0; bucket < 64 * Fine; bucket++)
         {
             wanted -= all.Sum(l => (long)l._buckets[bucket]);
-            if (wanted < 0) return Ticks(bucket) * 1e6 / Stopwatch.Frequency;
+            if (wanted < 0)
+                return Ticks(bucket) * 1e6 / Stopwatch.Frequency;
         }
         return 0;
     }

@@ -55,7 +55,8 @@ var rows = new Dictionary<string, Func<BenchOptions, TempFolder, Task<Figure>>>(
 switch (args)
 {
     case ["list"]:
-        foreach (var row in rows.Keys) Console.WriteLine(row);
+        foreach (var row in rows.Keys)
+            Console.WriteLine(row);
         return 0;
     case [PeerProcess.Command, var peer, var shared, var users, var store, .. var settings]:
         await PeerProcess.ServeAsync(peer, shared, int.Parse(users, CultureInfo.InvariantCulture), store, settings);
@@ -64,7 +65,10 @@ switch (args)
         await WebNode.ServeAsync(redis, postgres);
         return 0;
     case [WebNode.BackplaneCommand, var link, var seed]:
-        await WebNode.ServeOnClusterAsync(int.Parse(link, CultureInfo.InvariantCulture), int.Parse(seed, CultureInfo.InvariantCulture));
+        await WebNode.ServeOnClusterAsync(
+            int.Parse(link, CultureInfo.InvariantCulture),
+            int.Parse(seed, CultureInfo.InvariantCulture)
+        );
         return 0;
     case [StockAccounts.Command, var seed, var connectionString, var schema]:
         await StockAccounts.ServeAsync(seed, connectionString, schema);
@@ -73,7 +77,10 @@ switch (args)
         await PlainPresence.ServeAsync();
         return 0;
     case [PlainNode.Command, var port, var seed]:
-        await PlainNode.ServeAsync(int.Parse(port, CultureInfo.InvariantCulture), int.Parse(seed, CultureInfo.InvariantCulture));
+        await PlainNode.ServeAsync(
+            int.Parse(port, CultureInfo.InvariantCulture),
+            int.Parse(seed, CultureInfo.InvariantCulture)
+        );
         return 0;
 }
 
@@ -81,7 +88,10 @@ BenchOptions options;
 try
 {
     options = BenchOptions.Parse(args);
-    if (options.Name != "all" && !rows.ContainsKey(options.Name)) throw new ArgumentException($"There is no bench '{options.Name}'; there are {string.Join(", ", rows.Keys)} and all.");
+    if (options.Name != "all" && !rows.ContainsKey(options.Name))
+        throw new ArgumentException(
+            $"There is no bench '{options.Name}'; there are {string.Join(", ", rows.Keys)} and all."
+        );
 }
 catch (ArgumentException wrong)
 {
@@ -89,12 +99,15 @@ catch (ArgumentException wrong)
     return 2;
 }
 
-if (options.Server is { } server) Servers.Sample = server;
+if (options.Server is { } server)
+    Servers.Sample = server;
 foreach (var (name, run) in rows)
 {
-    if (options.Name != "all" && options.Name != name) continue;
+    if (options.Name != "all" && options.Name != name)
+        continue;
     using var folder = new TempFolder();
-    if (!options.Json) Console.Error.WriteLine($"{name}: {options.Runs} runs of {options.Seconds} s");
+    if (!options.Json)
+        Console.Error.WriteLine($"{name}: {options.Runs} runs of {options.Seconds} s");
     Console.WriteLine((await run(options, folder)).ToJson());
 }
 return 0;

@@ -12,7 +12,8 @@ internal sealed class Servers : IAsyncDisposable
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(60);
     private readonly string? _postgres;
 
-    private Servers(NodeSet nodes, Speakers speakers, string? postgres) => (Nodes, Speakers, _postgres) = (nodes, speakers, postgres);
+    private Servers(NodeSet nodes, Speakers speakers, string? postgres) =>
+        (Nodes, Speakers, _postgres) = (nodes, speakers, postgres);
 
     /// <summary>The server that the rows start.</summary>
     public static string Sample { get; set; } = Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll");
@@ -28,7 +29,13 @@ internal sealed class Servers : IAsyncDisposable
         try
         {
             await nodes.StartAllAsync(default).ConfigureAwait(false);
-            return new Servers(nodes, await Speakers.BeginAsync([.. Enumerable.Range(0, count).Select(i => nodes[i].Clients)], SpokenRooms).ConfigureAwait(false), postgres);
+            return new Servers(
+                nodes,
+                await Speakers
+                    .BeginAsync([.. Enumerable.Range(0, count).Select(i => nodes[i].Clients)], SpokenRooms)
+                    .ConfigureAwait(false),
+                postgres
+            );
         }
         catch
         {
@@ -58,7 +65,8 @@ internal sealed class Servers : IAsyncDisposable
     {
         await Speakers.EndAsync().ConfigureAwait(false);
         await Nodes.StopAllAsync().ConfigureAwait(false);
-        if (_postgres is null) return (Speakers.Lost(JournalReader.Read(Nodes.StoreFile)), Speakers.Errors);
+        if (_postgres is null)
+            return (Speakers.Lost(JournalReader.Read(Nodes.StoreFile)), Speakers.Errors);
         await using var store = new NpgsqlConnection($"{_postgres};Search Path=actorcluster;Pooling=false");
         await store.OpenAsync().ConfigureAwait(false);
         return (Speakers.Lost(JournalReader.Read(store)), Speakers.Errors);

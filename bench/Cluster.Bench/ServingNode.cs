@@ -23,19 +23,28 @@ internal sealed class ServingNode(WebApplication app) : IAsyncDisposable
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("bench", akka => akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
-        {
-            options.Node.Name = name;
-            options.Data = folder;
-            options.Secret = "only-for-benches";
-            options.Store.Sqlite = Path.Combine(folder, "cluster.db");
-        }).WithPresence().WithChatRooms().ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory()));
+        builder.Services.AddAkka("bench", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
+                {
+                    options.Node.Name = name;
+                    options.Data = folder;
+                    options.Secret = "only-for-benches";
+                    options.Store.Sqlite = Path.Combine(folder, "cluster.db");
+                })
+                .WithPresence()
+                .WithChatRooms()
+                .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
+        );
         var app = builder.Build();
-        app.Use((context, next) =>
-        {
-            context.User = new(new ClaimsIdentity([new(ClaimTypes.Name, $"{context.Request.Query["user"]}")], "bench"));
-            return next(context);
-        });
+        app.Use(
+            (context, next) =>
+            {
+                context.User = new(
+                    new ClaimsIdentity([new(ClaimTypes.Name, $"{context.Request.Query["user"]}")], "bench")
+                );
+                return next(context);
+            }
+        );
         app.MapClusterGateway("/ws");
         await app.StartAsync().ConfigureAwait(false);
         return new(app);

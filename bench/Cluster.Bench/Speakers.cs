@@ -26,9 +26,16 @@ internal sealed class Speakers : IAsyncDisposable
     /// <summary>All are in their rooms and talk when this returns.</summary>
     public static async Task<Speakers> BeginAsync(IReadOnlyList<Uri> nodes, int count)
     {
-        var speakers = new Speakers([.. Enumerable.Range(0, count).Select(i => new Speaker(i, [.. nodes.Select((_, n) => nodes[(i + n) % nodes.Count])]))]);
-        foreach (var speaker in speakers._speakers) await speaker.JoinAsync().ConfigureAwait(false);
-        speakers._talking = Task.WhenAll(speakers._speakers.Select(s => Task.Run(() => s.TalkAsync(speakers._enough.Token))));
+        var speakers = new Speakers([
+            .. Enumerable
+                .Range(0, count)
+                .Select(i => new Speaker(i, [.. nodes.Select((_, n) => nodes[(i + n) % nodes.Count])])),
+        ]);
+        foreach (var speaker in speakers._speakers)
+            await speaker.JoinAsync().ConfigureAwait(false);
+        speakers._talking = Task.WhenAll(
+            speakers._speakers.Select(s => Task.Run(() => s.TalkAsync(speakers._enough.Token)))
+        );
         return speakers;
     }
 
@@ -37,7 +44,8 @@ internal sealed class Speakers : IAsyncDisposable
     public void Mark(string? except = null)
     {
         _counted = [.. _speakers.Where(s => s.Node != except)];
-        foreach (var speaker in _speakers) speaker.Mark();
+        foreach (var speaker in _speakers)
+            speaker.Mark();
     }
 
     /// <summary>Waits until everybody was answered so many times since <see cref="Mark"/>.</summary>
@@ -47,7 +55,10 @@ internal sealed class Speakers : IAsyncDisposable
         var started = Stopwatch.GetTimestamp();
         while (Array.Find(_counted, s => s.Answers < times) is { } silent)
         {
-            if (Stopwatch.GetElapsedTime(started) > limit) throw new TimeoutException($"{silent.Room} has answered {silent.Answers} times within {limit.TotalSeconds} s; {times} were expected.");
+            if (Stopwatch.GetElapsedTime(started) > limit)
+                throw new TimeoutException(
+                    $"{silent.Room} has answered {silent.Answers} times within {limit.TotalSeconds} s; {times} were expected."
+                );
             await Task.Delay(5).ConfigureAwait(false);
         }
     }
@@ -64,15 +75,21 @@ internal sealed class Speakers : IAsyncDisposable
 
     /// <summary>Messages that were acknowledged and are not in the store, or are there twice. To be called after <see cref="EndAsync"/>.</summary>
     public long Lost(IReadOnlyDictionary<string, RoomJournal> journals) =>
-        _speakers.Sum(s => journals.TryGetValue(s.Room, out var journal) ? Math.Abs(journal.Messages - s.Said) + journal.Gaps + journal.RepeatedCommands : s.Said);
+        _speakers.Sum(s =>
+            journals.TryGetValue(s.Room, out var journal)
+                ? Math.Abs(journal.Messages - s.Said) + journal.Gaps + journal.RepeatedCommands
+                : s.Said
+        );
 
     /// <summary>Disconnects them. A second call does nothing.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (_isDisposed) return;
+        if (_isDisposed)
+            return;
         _isDisposed = true;
         await _enough.CancelAsync().ConfigureAwait(false);
-        foreach (var speaker in _speakers) await speaker.DisposeAsync().ConfigureAwait(false);
+        foreach (var speaker in _speakers)
+            await speaker.DisposeAsync().ConfigureAwait(false);
         await _talking.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _enough.Dispose();
     }
@@ -86,7 +103,13 @@ internal sealed class Speakers : IAsyncDisposable
         public Speaker(int number, IReadOnlyList<Uri> nodes)
         {
             Room = string.Create(CultureInfo.InvariantCulture, $"spoken-{number}");
-            _client = new ClusterClient(new ClusterClientOptions { Hosts = nodes, User = string.Create(CultureInfo.InvariantCulture, $"speaker{number}") });
+            _client = new ClusterClient(
+                new ClusterClientOptions
+                {
+                    Hosts = nodes,
+                    User = string.Create(CultureInfo.InvariantCulture, $"speaker{number}"),
+                }
+            );
         }
 
         public string Room { get; }
@@ -109,7 +132,8 @@ internal sealed class Speakers : IAsyncDisposable
 
         public void Mark()
         {
-            lock (_lock) (_marked, Answers, Longest) = (Stopwatch.GetTimestamp(), 0, TimeSpan.Zero);
+            lock (_lock)
+                (_marked, Answers, Longest) = (Stopwatch.GetTimestamp(), 0, TimeSpan.Zero);
         }
 
         public async Task TalkAsync(CancellationToken enough)
@@ -138,7 +162,8 @@ internal sealed class Speakers : IAsyncDisposable
             {
                 Said++;
                 Answers++;
-                if (Stopwatch.GetElapsedTime(Math.Max(asked, _marked)) is var wait && wait > Longest) Longest = wait;
+                if (Stopwatch.GetElapsedTime(Math.Max(asked, _marked)) is var wait && wait > Longest)
+                    Longest = wait;
             }
         }
     }

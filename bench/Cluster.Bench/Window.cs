@@ -22,7 +22,12 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
         return operations =>
         {
             var (stolenNow, allNow) = Machine();
-            return new Window(operations, Stopwatch.GetElapsedTime(started).TotalSeconds, Cpu(others) - cpu, allNow == all ? 0 : (stolenNow - stolen) / (double)(allNow - all));
+            return new Window(
+                operations,
+                Stopwatch.GetElapsedTime(started).TotalSeconds,
+                Cpu(others) - cpu,
+                allNow == all ? 0 : (stolenNow - stolen) / (double)(allNow - all)
+            );
         };
     }
 
@@ -40,8 +45,13 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
         try
         {
             // Fields 14 and 15 of proc(5): user and system time in clock ticks, a hundred a second on Linux; the name before them may hold anything.
-            var fields = File.ReadAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/stat")).Split(") ")[^1].Split(' ');
-            return (long.Parse(fields[11], CultureInfo.InvariantCulture) + long.Parse(fields[12], CultureInfo.InvariantCulture)) / 100.0;
+            var fields = File.ReadAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/stat"))
+                .Split(") ")[^1]
+                .Split(' ');
+            return (
+                    long.Parse(fields[11], CultureInfo.InvariantCulture)
+                    + long.Parse(fields[12], CultureInfo.InvariantCulture)
+                ) / 100.0;
         }
         catch (IOException)
         {
@@ -51,8 +61,15 @@ internal sealed record Window(double Operations, double Seconds, double CpuSecon
 
     private static (long Stolen, long All) Machine()
     {
-        if (!File.Exists("/proc/stat")) return (0, 0);
-        var fields = File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(8).Select(f => long.Parse(f, CultureInfo.InvariantCulture)).ToArray();
+        if (!File.Exists("/proc/stat"))
+            return (0, 0);
+        var fields = File.ReadLines("/proc/stat")
+            .First()
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Skip(1)
+            .Take(8)
+            .Select(f => long.Parse(f, CultureInfo.InvariantCulture))
+            .ToArray();
         return (fields[7], fields.Sum());
     }
 }

@@ -5,8 +5,7 @@ namespace ActorCluster.Demo;
 /// <summary>What the command line asks for; every default stands here.</summary>
 internal sealed record DemoOptions
 {
-    public const string Usage =
-        """
+    public const string Usage = """
         ./demo.sh [--input F] [--skip M] [--events N] [--speed X] [--nodes 3] [--kill K] [--windows W] [--rolling] [--seed S] [--keep] [--json]
 
           --input F     chat lines to replay, JSON a line, plain or gzip; without it traffic of the same shape is generated
@@ -58,12 +57,16 @@ internal sealed record DemoOptions
         {
             var name = args[i];
             // Asked for by the options that take a value only.
-            string Value() => ++i < args.Count ? args[i] : throw new CouldNotRunException($"{name} needs a value; see --help.");
+            string Value() =>
+                ++i < args.Count ? args[i] : throw new CouldNotRunException($"{name} needs a value; see --help.");
             options = name switch
             {
                 "--input" => options with { Input = Value() },
                 "--skip" => options with { Skip = Whole(name, Value(), 0, int.MaxValue) },
-                "--events" => options with { Events = Value() is var v && v == "all" ? 0 : Whole(name, v, 0, int.MaxValue) },
+                "--events" => options with
+                {
+                    Events = Value() is var v && v == "all" ? 0 : Whole(name, v, 0, int.MaxValue),
+                },
                 "--speed" => options with { Speed = Factor(name, Value()) },
                 "--nodes" => options with { Nodes = Whole(name, Value(), 1, 9) },
                 "--kill" => options with { Kill = Whole(name, Value(), 0, 9) },
@@ -78,27 +81,39 @@ internal sealed record DemoOptions
             };
             killGiven |= name == "--kill";
         }
-        if (!killGiven && (options.Rolling || options.Nodes < 2)) options = options with { Kill = 0 };
+        if (!killGiven && (options.Rolling || options.Nodes < 2))
+            options = options with { Kill = 0 };
         return options.Checked();
     }
 
     private DemoOptions Checked()
     {
-        if (Kill > Nodes) throw new CouldNotRunException($"--kill is {Kill}, but there are {Nodes} nodes; give 0 to {Nodes}.");
-        if (Kill > 0 && Nodes < 2) throw new CouldNotRunException("--kill needs a second node that takes over; give --nodes 2 or more, or --kill 0.");
-        if (Rolling && Kill > 0) throw new CouldNotRunException($"--rolling and --kill {Kill} exclude each other; give one of them.");
-        if (Rolling && Nodes < 2) throw new CouldNotRunException("--rolling needs a node that stays up; give --nodes 2 or more.");
-        if (Input is null && Events == 0) throw new CouldNotRunException("--events all needs an --input; generated traffic has no end.");
+        if (Kill > Nodes)
+            throw new CouldNotRunException($"--kill is {Kill}, but there are {Nodes} nodes; give 0 to {Nodes}.");
+        if (Kill > 0 && Nodes < 2)
+            throw new CouldNotRunException(
+                "--kill needs a second node that takes over; give --nodes 2 or more, or --kill 0."
+            );
+        if (Rolling && Kill > 0)
+            throw new CouldNotRunException($"--rolling and --kill {Kill} exclude each other; give one of them.");
+        if (Rolling && Nodes < 2)
+            throw new CouldNotRunException("--rolling needs a node that stays up; give --nodes 2 or more.");
+        if (Input is null && Events == 0)
+            throw new CouldNotRunException("--events all needs an --input; generated traffic has no end.");
         return this;
     }
 
     private static int Whole(string name, string value, int min, int max) =>
-        int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
+        int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number >= min
+        && number <= max
             ? number
             : throw new CouldNotRunException($"{name} is '{value}'; it must be a whole number from {min} to {max}.");
 
     private static double Factor(string name, string value) =>
-        double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) && number >= 0
+        double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+        && double.IsFinite(number)
+        && number >= 0
             ? number
             : throw new CouldNotRunException($"{name} is '{value}'; it must be a number of at least 0.");
 }

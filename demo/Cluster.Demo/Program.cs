@@ -8,6 +8,7 @@ const int NotClean = 1;
 const int CouldNotRun = 2;
 
 using var stop = new CancellationTokenSource();
+
 // Both end through the same way out, so that no node process outlives the demo.
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
@@ -49,33 +50,56 @@ static async Task<int> RunAsync(DemoOptions options, CancellationToken stopping)
         for (var i = 0; i < windows.Count; i++)
         {
             if (windows.Count > 1)
-                await Console.Error.WriteLineAsync($"Window {i + 1} of {windows.Count}: {windows[i].Count} events from {windows[i].First}").ConfigureAwait(false);
+                await Console
+                    .Error.WriteLineAsync(
+                        $"Window {i + 1} of {windows.Count}: {windows[i].Count} events from {windows[i].First}"
+                    )
+                    .ConfigureAwait(false);
             // A folder and nodes of its own: no window can hide or cause another one's faults.
-            var data = Directory.CreateDirectory(Path.Combine(root, string.Create(CultureInfo.InvariantCulture, $"window{i + 1}"))).FullName;
+            var data = Directory
+                .CreateDirectory(Path.Combine(root, string.Create(CultureInfo.InvariantCulture, $"window{i + 1}")))
+                .FullName;
             var victim = options.Kill == 0 ? 0 : (options.Kill - 1 + i) % options.Nodes + 1;
-            results.Add(await new WindowRun(options, windows[i], victim, data, Console.Error).RunAsync(stopping).ConfigureAwait(false));
-            if (results[i].Clean && !options.Keep) Directory.Delete(data, recursive: true);
+            results.Add(
+                await new WindowRun(options, windows[i], victim, data, Console.Error)
+                    .RunAsync(stopping)
+                    .ConfigureAwait(false)
+            );
+            if (results[i].Clean && !options.Keep)
+                Directory.Delete(data, recursive: true);
         }
         var report = new Report(results);
         await (options.Json ? Console.Error : Console.Out).WriteLineAsync(report.Text()).ConfigureAwait(false);
-        if (options.Json) await Console.Out.WriteLineAsync(report.Json()).ConfigureAwait(false);
+        if (options.Json)
+            await Console.Out.WriteLineAsync(report.Json()).ConfigureAwait(false);
         keep = options.Keep || !report.Clean;
         return report.Clean ? Clean : NotClean;
     }
     finally
     {
-        if (keep) await Console.Error.WriteLineAsync($"Store and logs are kept in {root}").ConfigureAwait(false);
-        else Directory.Delete(root, recursive: true);
+        if (keep)
+            await Console.Error.WriteLineAsync($"Store and logs are kept in {root}").ConfigureAwait(false);
+        else
+            Directory.Delete(root, recursive: true);
     }
 }
 
 static IReadOnlyList<ChatWindow> Windows(DemoOptions options)
 {
-    if (options.Input is { } input) return ChatWindow.Spread(ChatFile.Read(input), options.Skip, options.Events, options.Windows);
+    if (options.Input is { } input)
+        return ChatWindow.Spread(ChatFile.Read(input), options.Skip, options.Events, options.Windows);
     var lines = TrafficGenerator.Warmup + (long)options.Skip + (long)options.Events * options.Windows;
     if (lines > 10_000_000)
-        throw new CouldNotRunException($"--skip, --events and --windows ask for {lines} generated lines; the most is 10000000.");
-    Console.Error.WriteLine($"No --input: the traffic is generated in the shape of a real network's chat, seed {options.Seed}.");
+        throw new CouldNotRunException(
+            $"--skip, --events and --windows ask for {lines} generated lines; the most is 10000000."
+        );
+    Console.Error.WriteLine(
+        $"No --input: the traffic is generated in the shape of a real network's chat, seed {options.Seed}."
+    );
     return ChatWindow.Spread(
-        TrafficGenerator.Generate(options.Seed, (int)lines), TrafficGenerator.Warmup + options.Skip, options.Events, options.Windows);
+        TrafficGenerator.Generate(options.Seed, (int)lines),
+        TrafficGenerator.Warmup + options.Skip,
+        options.Events,
+        options.Windows
+    );
 }

@@ -13,7 +13,8 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
         get
         {
             foreach (var window in windows)
-                if (!window.Clean) return false;
+                if (!window.Clean)
+                    return false;
             return windows.Count > 0;
         }
     }
@@ -56,31 +57,42 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
     {
         var text = new StringBuilder();
         var felt = FeltMs();
-        text.AppendLine(CultureInfo.InvariantCulture, $"{windows.Count} window(s), {Most(w => w.Users)} users, {Most(w => w.Rooms)} rooms, {Seconds():0.0} s");
         text.AppendLine(
             CultureInfo.InvariantCulture,
-            $"messages: {Sum(w => w.Check.Sent)} sent, {Sum(w => w.Check.Acknowledged)} acknowledged, {Sum(w => w.Check.Delivered)} delivered to members");
+            $"{windows.Count} window(s), {Most(w => w.Users)} users, {Most(w => w.Rooms)} rooms, {Seconds():0.0} s"
+        );
+        text.AppendLine(
+            CultureInfo.InvariantCulture,
+            $"messages: {Sum(w => w.Check.Sent)} sent, {Sum(w => w.Check.Acknowledged)} acknowledged, {Sum(w => w.Check.Delivered)} delivered to members"
+        );
         text.AppendLine(
             CultureInfo.InvariantCulture,
             $"lost {Sum(w => w.Check.Lost)}, duplicated {Sum(w => w.Check.Duplicated)}, out of order {Sum(w => w.Check.OutOfOrder)}, "
-            + $"notices missing {Sum(w => w.Check.NoticesMissing)}, strays {Sum(w => w.Check.Strays)}, client errors {Sum(w => w.ClientErrors)}");
+                + $"notices missing {Sum(w => w.Check.NoticesMissing)}, strays {Sum(w => w.Check.Strays)}, client errors {Sum(w => w.ClientErrors)}"
+        );
         text.AppendLine(
             CultureInfo.InvariantCulture,
             $"joins and leaves nobody asked for {Sum(w => w.Check.Unasked)}, digests wrong {Sum(w => w.Check.DigestsWrong)}, "
-            + $"rows excused {Sum(w => w.Check.RowsExcused)}, {Sum(w => w.Check.RowsStale)} of them stale (behind {Sum(w => w.Check.TailsCut)} leaves whose connection broke)");
+                + $"rows excused {Sum(w => w.Check.RowsExcused)}, {Sum(w => w.Check.RowsStale)} of them stale (behind {Sum(w => w.Check.TailsCut)} leaves whose connection broke)"
+        );
         text.AppendLine(
             CultureInfo.InvariantCulture,
-            $"{Sum(w => w.FailedOver)} clients changed node; recovery p50 {RecoveryLog.Quantile(felt, 0.5):0} ms, p99 {RecoveryLog.Quantile(felt, 0.99):0} ms, max {RecoveryMaxMs:0} ms");
+            $"{Sum(w => w.FailedOver)} clients changed node; recovery p50 {RecoveryLog.Quantile(felt, 0.5):0} ms, p99 {RecoveryLog.Quantile(felt, 0.99):0} ms, max {RecoveryMaxMs:0} ms"
+        );
         text.AppendLine(
             "(recovery: from the later of sending and fault to the answer, of commands unanswered at the fault or sent within 10 s after it, a node's "
-            + "coming back being a fault too; p50 and p99 of those that took over 250 ms or changed node)");
+                + "coming back being a fault too; p50 and p99 of those that took over 250 ms or changed node)"
+        );
         text.AppendLine(
             CultureInfo.InvariantCulture,
-            $"longest wait of any command {Longest(w => w.LongestWait.Ms):0} ms; longest that a stream was behind {Longest(w => w.LongestBehindMs):0} ms");
+            $"longest wait of any command {Longest(w => w.LongestWait.Ms):0} ms; longest that a stream was behind {Longest(w => w.LongestBehindMs):0} ms"
+        );
         for (var i = 0; i < windows.Count; i++)
         {
-            foreach (var fault in windows[i].Faults) text.AppendLine(CultureInfo.InvariantCulture, $"window {i + 1}: {fault}");
-            foreach (var note in windows[i].Check.Notes) text.AppendLine(CultureInfo.InvariantCulture, $"window {i + 1}: {note}");
+            foreach (var fault in windows[i].Faults)
+                text.AppendLine(CultureInfo.InvariantCulture, $"window {i + 1}: {fault}");
+            foreach (var note in windows[i].Check.Notes)
+                text.AppendLine(CultureInfo.InvariantCulture, $"window {i + 1}: {note}");
         }
         text.Append(Clean ? "CLEAN" : "NOT CLEAN");
         return text.ToString();
@@ -90,7 +102,8 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
     {
         json.WriteStartArray("killedNodes");
         foreach (var window in windows)
-            if (window.KilledNode is { } node) json.WriteStringValue(node);
+            if (window.KilledNode is { } node)
+                json.WriteStringValue(node);
         json.WriteEndArray();
         json.WriteNumber("windows", windows.Count);
         json.WriteNumber("longestWaitMs", Math.Round(Longest(w => w.LongestWait.Ms), 1));
@@ -107,7 +120,8 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
         json.WriteNumber("clientErrors", Sum(w => w.ClientErrors));
         json.WriteStartArray("faults");
         foreach (var window in windows)
-            foreach (var fault in window.Faults) json.WriteStringValue(fault);
+        foreach (var fault in window.Faults)
+            json.WriteStringValue(fault);
         json.WriteEndArray();
         json.WriteBoolean("clean", Clean);
     }
@@ -115,7 +129,8 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
     private List<double> FeltMs()
     {
         var felt = new List<double>();
-        foreach (var window in windows) felt.AddRange(window.FeltMs);
+        foreach (var window in windows)
+            felt.AddRange(window.FeltMs);
         felt.Sort();
         return felt;
     }
@@ -123,21 +138,24 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
     private double Seconds()
     {
         double seconds = 0;
-        foreach (var window in windows) seconds += window.Seconds;
+        foreach (var window in windows)
+            seconds += window.Seconds;
         return seconds;
     }
 
     private long Sum(Func<WindowResult, long> figure)
     {
         long sum = 0;
-        foreach (var window in windows) sum += figure(window);
+        foreach (var window in windows)
+            sum += figure(window);
         return sum;
     }
 
     private double Longest(Func<WindowResult, double> time)
     {
         double longest = 0;
-        foreach (var window in windows) longest = Math.Max(longest, time(window));
+        foreach (var window in windows)
+            longest = Math.Max(longest, time(window));
         return longest;
     }
 
@@ -145,7 +163,8 @@ internal sealed class Report(IReadOnlyList<WindowResult> windows)
     private int Most(Func<WindowResult, int> figure)
     {
         var most = 0;
-        foreach (var window in windows) most = Math.Max(most, figure(window));
+        foreach (var window in windows)
+            most = Math.Max(most, figure(window));
         return most;
     }
 }

@@ -51,12 +51,14 @@ internal sealed record WindowResult
         if (LongestWait.Ms > bar)
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{LongestWait.AboveBar} commands waited longer than {bar} ms for their answer, the longest {LongestWait.Ms:0} ms: {LongestWait.What}.");
+                $"{LongestWait.AboveBar} commands waited longer than {bar} ms for their answer, the longest {LongestWait.Ms:0} ms: {LongestWait.What}."
+            );
         if (Struck > 0 && FailedOver == 0)
             yield return $"{KilledNode} was killed while {Struck} clients were connected to it, but none changed node.";
         if (Check.ExcusesTooMany)
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Check.RowsStale} stale rows are excused behind leaves whose connection broke, more than {CheckResult.StaleShareMax:P1} of {Check.Delivered} deliveries.");
+                $"{Check.RowsStale} stale rows are excused behind leaves whose connection broke, more than {CheckResult.StaleShareMax:P1} of {Check.Delivered} deliveries."
+            );
     }
 }

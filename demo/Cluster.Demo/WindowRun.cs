@@ -28,9 +28,14 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
         await using (nodes.ConfigureAwait(false))
         {
             using var giveUp = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-            var state = new ReplayState((number, user, history) => NewClient(nodes, number, user, history), giveUp.Token);
+            var state = new ReplayState(
+                (number, user, history) => NewClient(nodes, number, user, history),
+                giveUp.Token
+            );
             var replay = new ChatReplay(window, state);
-            progress.WriteLine($"Starting {options.Nodes} nodes from port {nodes[0].ClientPort}, store and logs in {data}");
+            progress.WriteLine(
+                $"Starting {options.Nodes} nodes from port {nodes[0].ClientPort}, store and logs in {data}"
+            );
             await nodes.StartAllAsync(stopping).ConfigureAwait(false);
 
             using var watched = new CancellationTokenSource();
@@ -42,7 +47,9 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
             }
             catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
             {
-                _faults.Add($"Nothing was answered for {s_stallLimit.TotalSeconds} s: {state.Issued - state.Done} events are open; nodes: {nodes.States()}.");
+                _faults.Add(
+                    $"Nothing was answered for {s_stallLimit.TotalSeconds} s: {state.Issued - state.Done} events are open; nodes: {nodes.States()}."
+                );
             }
             catch (CouldNotRunException e) // A node that did not come back: a figure of this run, not a run that could not be.
             {
@@ -60,7 +67,8 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
     {
         _phase = "joining members";
         await replay.JoinMembersAsync().ConfigureAwait(false);
-        if (replay.Users > 0) await nodes.WaitForSpreadAsync(state.Stopping).ConfigureAwait(false);
+        if (replay.Users > 0)
+            await nodes.WaitForSpreadAsync(state.Stopping).ConfigureAwait(false);
         _phase = "replaying";
         var rolling = options.Rolling ? new RollingPlan(nodes, state.Recovery) : null;
         var kill = victim > 0 ? new KillPlan(nodes, victim - 1, state) : null;
@@ -85,7 +93,8 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
 
     private async Task EndAsync(NodeSet nodes, ChatReplay replay)
     {
-        if (nodes.UnexpectedExits() is { } exits) _faults.Add($"Unexpected: {exits}.");
+        if (nodes.UnexpectedExits() is { } exits)
+            _faults.Add($"Unexpected: {exits}.");
         await nodes.SaveStatusAsync().ConfigureAwait(false);
         await replay.CloseAsync().ConfigureAwait(false);
         progress.WriteLine("Stopping nodes and checking");
@@ -130,12 +139,18 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
     private ClusterChatClient NewClient(NodeSet nodes, int number, string user, ClientHistory history)
     {
         var hosts = new Uri[nodes.Count];
-        for (var i = 0; i < hosts.Length; i++) hosts[i] = nodes[(number + i) % hosts.Length].Clients;
+        for (var i = 0; i < hosts.Length; i++)
+            hosts[i] = nodes[(number + i) % hosts.Length].Clients;
         return new(user, hosts, history, count => Interlocked.Add(ref _delivered, count));
     }
 
     // One line a second; and the end of a replay in which nothing moves any more.
-    private async Task WatchAsync(NodeSet nodes, ReplayState state, CancellationTokenSource giveUp, CancellationToken watched)
+    private async Task WatchAsync(
+        NodeSet nodes,
+        ReplayState state,
+        CancellationTokenSource giveUp,
+        CancellationToken watched
+    )
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
         var (done, moved) = (-1L, Stopwatch.GetTimestamp());
@@ -143,12 +158,17 @@ internal sealed class WindowRun(DemoOptions options, ChatWindow window, int vict
         {
             while (await timer.WaitForNextTickAsync(watched).ConfigureAwait(false))
             {
-                progress.WriteLine(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{_phase}: {state.Issued} events, {state.Answered} acked, {Interlocked.Read(ref _delivered)} delivered, {state.Connected} clients; {nodes.States()}"));
+                progress.WriteLine(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{_phase}: {state.Issued} events, {state.Answered} acked, {Interlocked.Read(ref _delivered)} delivered, {state.Connected} clients; {nodes.States()}"
+                    )
+                );
                 // Slow replays issue nothing for long; only events that are open can stall.
-                if (state.Done != done || state.Done == state.Issued) (done, moved) = (state.Done, Stopwatch.GetTimestamp());
-                if (Stopwatch.GetElapsedTime(moved) > s_stallLimit) await giveUp.CancelAsync().ConfigureAwait(false);
+                if (state.Done != done || state.Done == state.Issued)
+                    (done, moved) = (state.Done, Stopwatch.GetTimestamp());
+                if (Stopwatch.GetElapsedTime(moved) > s_stallLimit)
+                    await giveUp.CancelAsync().ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException)

@@ -14,7 +14,8 @@ internal sealed class Archive(IConfiguration configuration)
     {
         get
         {
-            lock (_lines) return [.. _lines.Values];
+            lock (_lines)
+                return [.. _lines.Values];
         }
     }
 
@@ -34,7 +35,8 @@ internal sealed class Archive(IConfiguration configuration)
         {
             // A request that is sent again has the same id.
             _lines.TryAdd(request.Headers["webhook-id"].ToString(), $"{message["user"]}: {message["text"]}");
-            if (_lines.Count > 100) _lines.RemoveAt(0);
+            if (_lines.Count > 100)
+                _lines.RemoveAt(0);
         }
         return Results.NoContent();
     }

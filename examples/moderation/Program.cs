@@ -12,11 +12,12 @@ return await ClusterHost.RunAsync(args, args =>
     builder.Services.AddDataProtection().PersistKeysToCluster();
     builder.Services.AddSingleton<IMessageFilter, HouseRules>().AddSingleton<Archive>();
     builder.Services.AddClusterGateway();
-    builder.Services.AddAkka("forum", akka => akka
-        .WithClusterNode(builder.Configuration.GetSection("Cluster"))
-        .WithPresence()
-        .WithChatRooms()
-        .WithFeedHandler<RulesBot>("rules-bot"));
+    builder.Services.AddAkka("forum", akka =>
+        akka.WithClusterNode(builder.Configuration.GetSection("Cluster"))
+            .WithPresence()
+            .WithChatRooms()
+            .WithFeedHandler<RulesBot>("rules-bot")
+    );
 
     var app = builder.Build();
     app.MapClusterApi();

@@ -8,7 +8,12 @@ internal sealed class People : IUserDirectory
 {
     public const string Support = "support";
 
-    public static readonly Dictionary<string, string> Names = new() { ["c-17"] = "Ann Lee", ["c-42"] = "Bob Ng", [Support] = "Shop support" };
+    public static readonly Dictionary<string, string> Names = new()
+    {
+        ["c-17"] = "Ann Lee",
+        ["c-42"] = "Bob Ng",
+        [Support] = "Shop support",
+    };
 
     public ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
     {

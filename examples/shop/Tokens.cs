@@ -9,14 +9,23 @@ internal sealed class Tokens(string secret)
 {
     private readonly SymmetricSecurityKey _key = new(Encoding.UTF8.GetBytes(secret));
 
-    public TokenValidationParameters Validation => new() { ValidIssuer = "shop", ValidAudience = "shop", IssuerSigningKey = _key };
+    public TokenValidationParameters Validation =>
+        new()
+        {
+            ValidIssuer = "shop",
+            ValidAudience = "shop",
+            IssuerSigningKey = _key,
+        };
 
-    public string Issue(string id, string name) => new JsonWebTokenHandler().CreateToken(new SecurityTokenDescriptor
-    {
-        Issuer = "shop",
-        Audience = "shop",
-        Claims = new Dictionary<string, object> { ["sub"] = id, ["name"] = name },
-        Expires = DateTime.UtcNow.AddMinutes(5),
-        SigningCredentials = new(_key, SecurityAlgorithms.HmacSha256),
-    });
+    public string Issue(string id, string name) =>
+        new JsonWebTokenHandler().CreateToken(
+            new SecurityTokenDescriptor
+            {
+                Issuer = "shop",
+                Audience = "shop",
+                Claims = new Dictionary<string, object> { ["sub"] = id, ["name"] = name },
+                Expires = DateTime.UtcNow.AddMinutes(5),
+                SigningCredentials = new(_key, SecurityAlgorithms.HmacSha256),
+            }
+        );
 }

@@ -11,10 +11,11 @@ builder.WebHost.UseStaticWebAssets();
 builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 builder.Services.AddSingleton<IUserIdProvider, UserFromQuery>();
 builder.Services.AddSignalR().AddClusterBackplane();
-builder.Services.AddAkka("online", akka => akka
-    .WithRemoting("localhost", builder.Configuration.GetValue("Port", seed))
-    .WithClustering(new() { SeedNodes = [$"akka.tcp://online@localhost:{seed}"] })
-    .WithClusterBackplane());
+builder.Services.AddAkka("online", akka =>
+    akka.WithRemoting("localhost", builder.Configuration.GetValue("Port", seed))
+        .WithClustering(new() { SeedNodes = [$"akka.tcp://online@localhost:{seed}"] })
+        .WithClusterBackplane()
+);
 
 var app = builder.Build();
 app.UseAntiforgery();

@@ -17,7 +17,8 @@ internal sealed class Assistant(string user, AssistantOptions options)
     public AssistantOptions Options => options;
 
     /// <summary>By user id.</summary>
-    public static Dictionary<string, Assistant> AllOf(AkkaConfigurationBuilder akka) => s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));
+    public static Dictionary<string, Assistant> AllOf(AkkaConfigurationBuilder akka) =>
+        s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));
 
     /// <summary>Counts a question, unless the room has had too many.</summary>
     public bool MayAnswerIn(string room) => _answers.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;

@@ -7,7 +7,8 @@ namespace ActorCluster.AI;
 public sealed class AssistantOptions
 {
     /// <summary>Finds the model among the services of one answer. By default it is the registered <see cref="IChatClient"/>.</summary>
-    public Func<IServiceProvider, IChatClient> Client { get; set; } = static services => services.GetRequiredService<IChatClient>();
+    public Func<IServiceProvider, IChatClient> Client { get; set; } =
+        static services => services.GetRequiredService<IChatClient>();
 
     /// <summary>The system prompt; empty for none.</summary>
     public string Instructions { get; set; } = "";
@@ -42,11 +43,17 @@ public sealed class AssistantOptions
     internal IEnumerable<string> Faults()
     {
         var shortest = TimeSpan.FromMilliseconds(10);
-        if (ContextMessages is < 1 or > 1_000) yield return $"ContextMessages is {ContextMessages}; give 1 to 1,000.";
-        if (ContextCharacters < 0) yield return $"ContextCharacters is {ContextCharacters}; give 0 or more.";
-        if (AnswersPerMinute is < 1 or > 10_000) yield return $"AnswersPerMinute is {AnswersPerMinute}; give 1 to 10,000.";
-        if (Calls is < 1 or > 5) yield return $"Calls is {Calls}; give 1 to 5.";
-        if (Silence < shortest || Silence > TimeSpan.FromSeconds(90)) yield return $"Silence is {Silence}; give 10 ms to 90 s.";
-        if (Timeout < shortest || Timeout > TimeSpan.FromHours(1)) yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
+        if (ContextMessages is < 1 or > 1_000)
+            yield return $"ContextMessages is {ContextMessages}; give 1 to 1,000.";
+        if (ContextCharacters < 0)
+            yield return $"ContextCharacters is {ContextCharacters}; give 0 or more.";
+        if (AnswersPerMinute is < 1 or > 10_000)
+            yield return $"AnswersPerMinute is {AnswersPerMinute}; give 1 to 10,000.";
+        if (Calls is < 1 or > 5)
+            yield return $"Calls is {Calls}; give 1 to 5.";
+        if (Silence < shortest || Silence > TimeSpan.FromSeconds(90))
+            yield return $"Silence is {Silence}; give 10 ms to 90 s.";
+        if (Timeout < shortest || Timeout > TimeSpan.FromHours(1))
+            yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
     }
 }

@@ -27,8 +27,10 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
                 }
 
                 stop.ThrowIfCancellationRequested();
-                if (call.Failure is not { } failure) yield break;
-                if (hasText || call.HasFinished || number == options.Calls || whole.IsCancellationRequested) throw failure;
+                if (call.Failure is not { } failure)
+                    yield break;
+                if (hasText || call.HasFinished || number == options.Calls || whole.IsCancellationRequested)
+                    throw failure;
             }
 
             await Task.Delay(TimeSpan.FromSeconds(number), stop).ConfigureAwait(false);
@@ -54,7 +56,9 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
             try
             {
                 _silence.CancelAfter(options.Silence);
-                _updates ??= client.GetStreamingResponseAsync(prompt, options.Chat?.Clone(), _silence.Token).GetAsyncEnumerator(_silence.Token);
+                _updates ??= client
+                    .GetStreamingResponseAsync(prompt, options.Chat?.Clone(), _silence.Token)
+                    .GetAsyncEnumerator(_silence.Token);
                 _step = _updates.MoveNextAsync().AsTask();
                 if (await _step.WaitAsync(_silence.Token).ConfigureAwait(false))
                 {
@@ -62,13 +66,15 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
                     return _updates.Current.Role == ChatRole.Tool ? "" : _updates.Current.Text;
                 }
 
-                if (_reason is null && options.NeedsFinishReason) Failure = new("The model's answer ended without a finish reason.");
+                if (_reason is null && options.NeedsFinishReason)
+                    Failure = new("The model's answer ended without a finish reason.");
                 else if (_reason == ChatFinishReason.Length || _reason == ChatFinishReason.ContentFilter)
                     Failure = new($"The model ended for: {_reason}.");
             }
             catch (Exception cause)
             {
-                Failure = whole.IsCancellationRequested ? new($"The model did not finish within {options.Timeout}.")
+                Failure =
+                    whole.IsCancellationRequested ? new($"The model did not finish within {options.Timeout}.")
                     : _silence.IsCancellationRequested ? new($"The model sent nothing for {options.Silence}.")
                     : new("The model failed.", cause);
             }

@@ -14,16 +14,27 @@ internal static class Prompt
     {
         List<ModelMessage> prompt = [];
         var characters = 0;
-        foreach (var message in messages.Reverse().Where(message => message.Text.Length > 0 && message.Stream != StreamState.Open))
+        foreach (
+            var message in messages
+                .Reverse()
+                .Where(message => message.Text.Length > 0 && message.Stream != StreamState.Open)
+        )
         {
             characters += message.Text.Length;
-            if (prompt.Count > 0 && characters > assistant.Options.ContextCharacters) break;
-            prompt.Add(message.User == assistant.User
-                ? new(ChatRole.Assistant, message.Text)
-                : new(ChatRole.User, namesAuthors && !message.IsSystem ? $"{message.User}: {message.Text}" : message.Text));
+            if (prompt.Count > 0 && characters > assistant.Options.ContextCharacters)
+                break;
+            prompt.Add(
+                message.User == assistant.User
+                    ? new(ChatRole.Assistant, message.Text)
+                    : new(
+                        ChatRole.User,
+                        namesAuthors && !message.IsSystem ? $"{message.User}: {message.Text}" : message.Text
+                    )
+            );
         }
 
-        if (assistant.Options.Instructions is { Length: > 0 } instructions) prompt.Add(new(ChatRole.System, instructions));
+        if (assistant.Options.Instructions is { Length: > 0 } instructions)
+            prompt.Add(new(ChatRole.System, instructions));
         prompt.Reverse();
         return prompt;
     }

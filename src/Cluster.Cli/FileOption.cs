@@ -14,7 +14,8 @@ internal static class FileOption
 
     public static readonly Option<string[]> Settings = new("--files")
     {
-        Description = "A setting of Cluster:Files, such as Folder=/mnt/chat; else Cluster__Files__Folder. May be repeated.",
+        Description =
+            "A setting of Cluster:Files, such as Folder=/mnt/chat; else Cluster__Files__Folder. May be repeated.",
         Recursive = true,
     };
 
@@ -41,7 +42,8 @@ internal static class FileOption
             throw new RefusalException(fault);
         var contents = new FileContents(store);
         contents.Stores.Configure(options.Files, S3Services.Support, []);
-        if (SecretOfEnvironment() is { Length: > 0 } secret) contents.Owners.Secrets = CommaList.Split(secret);
+        if (SecretOfEnvironment() is { Length: > 0 } secret)
+            contents.Owners.Secrets = CommaList.Split(secret);
         return contents;
     }
 
@@ -52,17 +54,22 @@ internal static class FileOption
         {
             var tables = await StoreOption.ReadAsync(store, view => Task.FromResult(view.Tables)).ConfigureAwait(false);
             if (!tables.Contains(FileTables.ObjectsName))
-                throw new RefusalException("no node of this version has used the database yet. Update the nodes first.");
+                throw new RefusalException(
+                    "no node of this version has used the database yet. Update the nodes first."
+                );
         }
         catch (FormerStoreException)
         {
-            throw new RefusalException($"no node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
+            throw new RefusalException(
+                $"no node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database."
+            );
         }
     }
 
-    private static string? SecretOfEnvironment() => Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file
-        ? SecretFiles.Read("Cluster__SecretFile", file)
-        : Environment.GetEnvironmentVariable("Cluster__Secret");
+    private static string? SecretOfEnvironment() =>
+        Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file
+            ? SecretFiles.Read("Cluster__SecretFile", file)
+            : Environment.GetEnvironmentVariable("Cluster__Secret");
 
     private static string KeyOf(string name) => name.Trim().Replace("__", ":", StringComparison.Ordinal);
 }

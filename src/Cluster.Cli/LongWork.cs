@@ -33,7 +33,8 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
         new() { FurtherProblem = problem => given.InvocationConfiguration.Error.WriteLine(Output.Plain(problem)) };
 
     /// <summary>Whether it is a failure of a disk, a store or the database, and no bug.</summary>
-    public static bool IsFailure(Exception cause) => cause is BackupException or HostException || StoreUnavailableException.IsCause(cause);
+    public static bool IsFailure(Exception cause) =>
+        cause is BackupException or HostException || StoreUnavailableException.IsCause(cause);
 
     /// <exception cref="UnfinishedException">It was interrupted, or has failed after it had begun.</exception>
     public async Task RunAsync(Func<CancellationToken, Task> work)
@@ -51,10 +52,13 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
 
         if (signalled.Task.IsCompleted)
         {
-            await Task.WhenAny(Task.WhenAll(stop.CancelAsync(), running), Task.Delay(s_stopsWithin)).ConfigureAwait(false);
+            await Task.WhenAny(Task.WhenAll(stop.CancelAsync(), running), Task.Delay(s_stopsWithin))
+                .ConfigureAwait(false);
             if (!running.IsCompletedSuccessfully)
                 throw new UnfinishedException(
-                    $"{verb}: interrupted while {Progress}. {nextStep}", await signalled.Task.ConfigureAwait(false));
+                    $"{verb}: interrupted while {Progress}. {nextStep}",
+                    await signalled.Task.ConfigureAwait(false)
+                );
         }
 
         try
@@ -66,7 +70,9 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
             var next = StoreErrors.DamageIn(cause) is null
                 ? $"Remove that cause. {nextStep}"
                 : "The database is damaged. Run check, and restore a backup.";
-            throw new UnfinishedException($"{verb}: {StoreErrors.WithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {next}");
+            throw new UnfinishedException(
+                $"{verb}: {StoreErrors.WithCauses(cause).TrimEnd('.')}. It stopped while {Progress}. {next}"
+            );
         }
 
         // A second signal ends the process at once.
@@ -75,6 +81,8 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
     }
 
     /// <summary>Files come and go meanwhile, so the total may be overtaken.</summary>
-    private string Progress => tally.Total == 0 ? tally.Stage
-        : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, {ByteSize.Describe(tally.Bytes)}";
+    private string Progress =>
+        tally.Total == 0
+            ? tally.Stage
+            : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, {ByteSize.Describe(tally.Bytes)}";
 }

@@ -20,16 +20,34 @@ internal static class Tool
     {
         try
         {
-            if (FormerTool.IsMeant(words)) return await FormerTool.RunAsync(words).ConfigureAwait(false);
+            if (FormerTool.IsMeant(words))
+                return await FormerTool.RunAsync(words).ConfigureAwait(false);
             var parsed = s_root.Value.Parse(
-                words is ["help", ..] ? ["--help"] : words, new ParserConfiguration { ResponseFileTokenReplacer = null });
+                words is ["help", ..] ? ["--help"] : words,
+                new ParserConfiguration { ResponseFileTokenReplacer = null }
+            );
             // The parser takes a flag that it does not know for an operand, and repeats what follows, which may be a secret.
-            var operands = parsed.Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash).Where(t => t.Type == TokenType.Argument).Select(t => t.Value.Split('=')[0]);
-            if (operands.FirstOrDefault(word => word.StartsWith("--", StringComparison.Ordinal)) is { } flag) throw new RefusalException($"there is no flag {flag} here. See: actorcluster --help");
+            var operands = parsed
+                .Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash)
+                .Where(t => t.Type == TokenType.Argument)
+                .Select(t => t.Value.Split('=')[0]);
+            if (operands.FirstOrDefault(word => word.StartsWith("--", StringComparison.Ordinal)) is { } flag)
+                throw new RefusalException($"there is no flag {flag} here. See: actorcluster --help");
             if (parsed.UnmatchedTokens.Any(word => word.AsSpan().ContainsAny('=', '@')))
                 throw new RefusalException("there are words too many; put a connection string in quotes.");
-            if (parsed.Errors is [.., var wrong]) throw new RefusalException($"{wrong.Message} See: actorcluster --help");
-            return await parsed.InvokeAsync(new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null }).ConfigureAwait(false);
+            if (parsed.Errors is [.., var wrong])
+                throw new RefusalException($"{wrong.Message} See: actorcluster --help");
+            return await parsed
+                .InvokeAsync(
+                    new InvocationConfiguration
+                    {
+                        Output = output,
+                        Error = error,
+                        EnableDefaultExceptionHandler = false,
+                        ProcessTerminationTimeout = null,
+                    }
+                )
+                .ConfigureAwait(false);
         }
         catch (FormerStoreException)
         {
@@ -45,7 +63,8 @@ internal static class Tool
         }
         catch (IOException cause)
         {
-            var message = $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. The work may be unfinished.";
+            var message =
+                $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. The work may be unfinished.";
             return await EndAsync(error, message, 1).ConfigureAwait(false);
         }
     }
@@ -68,11 +87,23 @@ internal static class Tool
     {
         var root = new RootCommand("Manages a cluster and its database.")
         {
-            ExplainVerb.Make(), StatusVerb.Make(), CheckVerb.Make(), Version(),
+            ExplainVerb.Make(),
+            StatusVerb.Make(),
+            CheckVerb.Make(),
+            Version(),
         };
-        Command[] others = [SettingsVerb.Make(), ImportVerb.Make(), MirrorVerb.Make(), FilesVerb.Make(), .. BackupVerbs.Make()];
-        foreach (var verb in NodeVerbs.Make().Concat(others)) root.Add(verb);
-        foreach (var (name, does) in FormerTool.Verbs) root.Add(new Command(name, $"Classic engine: {does}"));
+        Command[] others =
+        [
+            SettingsVerb.Make(),
+            ImportVerb.Make(),
+            MirrorVerb.Make(),
+            FilesVerb.Make(),
+            .. BackupVerbs.Make(),
+        ];
+        foreach (var verb in NodeVerbs.Make().Concat(others))
+            root.Add(verb);
+        foreach (var (name, does) in FormerTool.Verbs)
+            root.Add(new Command(name, $"Classic engine: {does}"));
         root.Add(Output.Json);
         root.Add(FormerTool.Flag);
         return root;
@@ -83,7 +114,9 @@ internal static class Tool
         var verb = new Command("version", "Prints the version of this tool.");
         verb.SetAction(given =>
         {
-            var version = typeof(Tool).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+            var version = typeof(Tool)
+                .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
+                .InformationalVersion;
             Output.Of(given).Show(new JsonObject { ["version"] = version }, people => people.Line(version));
         });
         return verb;

@@ -13,8 +13,16 @@ internal static class ToolAudit
         await using var line = new StoreLine(StoreOption.AddressOf(given));
         try
         {
-            await line.TransactAsync(db => new AuditTable(line.Store, db)
-                .WriteAsync(Guid.CreateVersion7(), $"tool of {NodeCall.Who}", "the database", what, outcome)).ConfigureAwait(false);
+            await line.TransactAsync(db =>
+                    new AuditTable(line.Store, db).WriteAsync(
+                        Guid.CreateVersion7(),
+                        $"tool of {NodeCall.Who}",
+                        "the database",
+                        what,
+                        outcome
+                    )
+                )
+                .ConfigureAwait(false);
             return null;
         }
         catch (StoreUnavailableException cause)

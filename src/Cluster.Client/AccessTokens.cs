@@ -31,7 +31,8 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
     public async Task<TokenResult> ForAttemptAsync(TimeSpan limit, CancellationToken cancel)
     {
         var result = await AskAsync(limit, cancel).ConfigureAwait(false);
-        if (result.Failure is null) _earlier = result.Value;
+        if (result.Failure is null)
+            _earlier = result.Value;
         return new TokenResult(_earlier, result.Failure);
     }
 
@@ -39,9 +40,14 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
     /// <param name="expiresIn">From the welcome.</param>
     /// <param name="renew">Sends the <c>renew</c> command and returns the new lifetime.</param>
     /// <param name="over">Cancelled when the connection ends.</param>
-    public async Task KeepRenewedAsync(TimeSpan? expiresIn, Func<string, CancellationToken, Task<TimeSpan?>> renew, CancellationToken over)
+    public async Task KeepRenewedAsync(
+        TimeSpan? expiresIn,
+        Func<string, CancellationToken, Task<TimeSpan?>> renew,
+        CancellationToken over
+    )
     {
-        if (callback is null || expiresIn is null) return;
+        if (callback is null || expiresIn is null)
+            return;
         var expiresAt = Now + expiresIn.Value;
         var failures = 0;
         while (!over.IsCancellationRequested)
@@ -50,16 +56,21 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
             {
                 await WaitAsync(DelayOf(expiresAt - Now, failures++), over).ConfigureAwait(false);
                 var token = (await AskAsync(RenewalLimit, over).ConfigureAwait(false)).Value;
-                if (token.Length == 0 || over.IsCancellationRequested) continue;
+                if (token.Length == 0 || over.IsCancellationRequested)
+                    continue;
                 var sentAt = Now;
                 var lifetime = await renew(token, over).ConfigureAwait(false);
                 _earlier = token;
-                if (lifetime is null) return;
+                if (lifetime is null)
+                    return;
                 // Counted from the request, so that the reply's latency does not make the same expiry look later.
-                if (sentAt + lifetime > expiresAt) failures = 0;
+                if (sentAt + lifetime > expiresAt)
+                    failures = 0;
                 expiresAt = Now + lifetime.Value;
             }
-            catch (Exception e) when (e is ClusterClientException or TimeoutException or ArgumentException or OperationCanceledException)
+            catch (Exception e)
+                when (e is ClusterClientException or TimeoutException or ArgumentException or OperationCanceledException
+                )
             {
                 // Retried after the backoff. The connection stays until the old expiry.
             }
@@ -68,9 +79,12 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
 
     /// <param name="remaining">The token's lifetime.</param>
     /// <param name="failures">Consecutive renewals that failed or gave no later expiry.</param>
-    internal static TimeSpan DelayOf(TimeSpan remaining, int failures) => TimeSpan.FromTicks(failures == 0
-        ? Math.Max(FirstRetry.Ticks, (remaining * RenewAt).Ticks)
-        : Math.Min(LastRetry.Ticks, FirstRetry.Ticks << Math.Min(failures - 1, 10)));
+    internal static TimeSpan DelayOf(TimeSpan remaining, int failures) =>
+        TimeSpan.FromTicks(
+            failures == 0
+                ? Math.Max(FirstRetry.Ticks, (remaining * RenewAt).Ticks)
+                : Math.Min(LastRetry.Ticks, FirstRetry.Ticks << Math.Min(failures - 1, 10))
+        );
 
     private async Task WaitAsync(TimeSpan delay, CancellationToken cancel)
     {
@@ -80,14 +94,16 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
 
     private async Task<TokenResult> AskAsync(TimeSpan limit, CancellationToken cancel)
     {
-        if (callback is null) return new TokenResult("");
+        if (callback is null)
+            return new TokenResult("");
         using var timeout = new CancellationTokenSource(limit, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         var ended = linked.Token;
         try
         {
             // On the pool, so that the limit also holds for a callback that blocks.
-            var token = await Task.Run(() => callback(ended).AsTask(), ended).WaitAsync(ended).ConfigureAwait(false) ?? "";
+            var token = await Task.Run(() => callback(ended).AsTask(), ended).WaitAsync(ended).ConfigureAwait(false)
+                ?? "";
             return token.AsSpan().ContainsAnyExceptInRange(' ', '~')
                 ? Failed("the token has characters that an HTTP header cannot carry.")
                 : new TokenResult(token);

@@ -13,7 +13,8 @@ public sealed class ClientConference
     private readonly ClusterClient _client;
     private readonly string _room;
 
-    internal ClientConference(ClusterClient client, string name) => (_client, _room, Name) = (client, RoomAddress.Conference(name), name);
+    internal ClientConference(ClusterClient client, string name) =>
+        (_client, _room, Name) = (client, RoomAddress.Conference(name), name);
 
     /// <summary>Raised for the conference's events after the user has joined: in order, once each and without gaps.</summary>
     public event Action<RoomItems>? ItemsReceived;
@@ -33,7 +34,11 @@ public sealed class ClientConference
     /// <summary>Creates the conference with the user as its host. The user still has to join it.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>: a name is used once.</exception>
     public async Task<long> ScheduleAsync(ConferencePlan? plan = null, CancellationToken cancel = default) =>
-        (await _client.RunAsync(CommandKind.Schedule, _room, new() { Plan = plan ?? new ConferencePlan() }, cancel).ConfigureAwait(false)).Seq;
+        (
+            await _client
+                .RunAsync(CommandKind.Schedule, _room, new() { Plan = plan ?? new ConferencePlan() }, cancel)
+                .ConfigureAwait(false)
+        ).Seq;
 
     /// <summary>
     /// Joins the conference, and waits without a time limit until a host admits the user or the conference opens. A conference
@@ -66,14 +71,20 @@ public sealed class ClientConference
     public Task<long> LeaveAsync(CancellationToken cancel = default) => _client.LeaveAsync(_room, cancel);
 
     /// <summary>Sends a message to the conference's chat.</summary>
-    public Task<long> SayAsync(string text, CancellationToken cancel = default) => _client.SayAsync(_room, text, cancel);
+    public Task<long> SayAsync(string text, CancellationToken cancel = default) =>
+        _client.SayAsync(_room, text, cancel);
 
     /// <summary>Sends a message with a type and data to the conference's chat; see <see cref="ClusterClient.SayWithDataAsync"/>.</summary>
-    public Task<long> SayWithDataAsync(string text, string? type, JsonElement? data, CancellationToken cancel = default) =>
-        _client.SayWithDataAsync(_room, text, type, data, cancel: cancel);
+    public Task<long> SayWithDataAsync(
+        string text,
+        string? type,
+        JsonElement? data,
+        CancellationToken cancel = default
+    ) => _client.SayWithDataAsync(_room, text, type, data, cancel: cancel);
 
     /// <inheritdoc cref="ClusterClient.HistoryAsync" />
-    public Task<HistoryPage> HistoryAsync(long after, int limit, CancellationToken cancel = default) => _client.HistoryAsync(_room, after, limit, cancel);
+    public Task<HistoryPage> HistoryAsync(long after, int limit, CancellationToken cancel = default) =>
+        _client.HistoryAsync(_room, after, limit, cancel);
 
     /// <summary>Performs an action in the conference.</summary>
     /// <param name="act">Such as <c>mute</c> (docs/client-protocol.md).</param>
@@ -82,10 +93,29 @@ public sealed class ClientConference
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The action's sequence number, or 0 if nothing changed.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
-    public async Task<long> DoAsync(string act, string? whom = null, IReadOnlyList<string>? media = null, CancellationToken cancel = default)
+    public async Task<long> DoAsync(
+        string act,
+        string? whom = null,
+        IReadOnlyList<string>? media = null,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(act);
-        return (await _client.RunAsync(CommandKind.Do, _room, new() { Act = act, Whom = whom, Media = media }, cancel).ConfigureAwait(false)).Seq;
+        return (
+            await _client
+                .RunAsync(
+                    CommandKind.Do,
+                    _room,
+                    new()
+                    {
+                        Act = act,
+                        Whom = whom,
+                        Media = media,
+                    },
+                    cancel
+                )
+                .ConfigureAwait(false)
+        ).Seq;
     }
 
     /// <summary>Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive as items.</summary>
@@ -98,19 +128,37 @@ public sealed class ClientConference
     /// <summary>Moves the start, as a host; null opens it at once.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
     public async Task<long> RescheduleAsync(DateTimeOffset? starts, CancellationToken cancel = default) =>
-        (await _client.RunAsync(CommandKind.Reschedule, _room, new() { Plan = new ConferencePlan { Starts = starts } }, cancel).ConfigureAwait(false)).Seq;
+        (
+            await _client
+                .RunAsync(
+                    CommandKind.Reschedule,
+                    _room,
+                    new() { Plan = new ConferencePlan { Starts = starts } },
+                    cancel
+                )
+                .ConfigureAwait(false)
+        ).Seq;
 
     /// <summary>Makes a link for people without an account, as a host. They connect with <see cref="GuestPass"/>.</summary>
     /// <param name="expires">Within the next 90 days; by default after one day.</param>
     /// <param name="cancel">Stops the wait.</param>
     /// <returns>The link's token. The action <c>revokeLinks</c> makes all links invalid.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
-    public async Task<string> CreateGuestLinkAsync(DateTimeOffset? expires = null, CancellationToken cancel = default) =>
-        (string)(await _client.RunAsync(CommandKind.GuestLink, _room, new() { Until = expires }, cancel).ConfigureAwait(false)).Found!;
+    public async Task<string> CreateGuestLinkAsync(
+        DateTimeOffset? expires = null,
+        CancellationToken cancel = default
+    ) =>
+        (string)
+            (
+                await _client
+                    .RunAsync(CommandKind.GuestLink, _room, new() { Until = expires }, cancel)
+                    .ConfigureAwait(false)
+            ).Found!;
 
     /// <summary>Deletes a message of its chat: the user's own, or as a host any.</summary>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>.</exception>
-    public Task<long> DeleteAsync(long seq, CancellationToken cancel = default) => _client.DeleteAsync(_room, seq, cancel);
+    public Task<long> DeleteAsync(long seq, CancellationToken cancel = default) =>
+        _client.DeleteAsync(_room, seq, cancel);
 
     internal void Raise(RoomItems items) => ItemsReceived?.Invoke(items with { Room = Name });
 

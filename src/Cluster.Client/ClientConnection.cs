@@ -37,7 +37,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
 
     /// <summary>The HTTP status with which the server rejected the sign-in; null if it did not.</summary>
     public HttpStatusCode? SignInRejection =>
-        !OperatingSystem.IsBrowser() && _socket.HttpStatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
+        !OperatingSystem.IsBrowser()
+        && _socket.HttpStatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
             ? _socket.HttpStatusCode
             : null;
 
@@ -45,8 +46,10 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     /// <exception cref="OperationCanceledException">The host did not take it within <paramref name="limit"/>, or the client is stopping.</exception>
     public async Task ConnectAsync(Uri host, string accessToken, TimeSpan limit)
     {
-        if (OperatingSystem.IsBrowser()) PrepareInBrowser(accessToken);
-        else Prepare(accessToken);
+        if (OperatingSystem.IsBrowser())
+            PrepareInBrowser(accessToken);
+        else
+            Prepare(accessToken);
         options.ConfigureSocket?.Invoke(_socket.Options);
         using var within = Within(limit);
         await _socket.ConnectAsync(GatewayAddress.ForSocket(host, options), within.Token).ConfigureAwait(false);
@@ -66,7 +69,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
         lock (_gate)
         {
             _queued.Add(frame);
-            if (_pumping) return;
+            if (_pumping)
+                return;
             _pumping = true;
         }
         // On the pool, since callers hold the session's lock and writing to a socket is a system call.
@@ -77,16 +81,19 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     /// <exception cref="WebSocketException">The connection broke, or the frame is too long.</exception>
     public async ValueTask<ReadOnlyMemory<byte>?> ReceiveAsync(CancellationToken cancel)
     {
-        for (var length = 0; ;)
+        for (var length = 0; ; )
         {
-            if (length == _buffer.Length) Grow();
+            if (length == _buffer.Length)
+                Grow();
             _isReading = true;
             var got = await _socket.ReceiveAsync(_buffer.AsMemory(length), cancel).ConfigureAwait(false);
             _isReading = false;
             _reads++;
-            if (got.MessageType == WebSocketMessageType.Close) return null;
+            if (got.MessageType == WebSocketMessageType.Close)
+                return null;
             length += got.Count;
-            if (got.EndOfMessage) return _buffer.AsMemory(0, length);
+            if (got.EndOfMessage)
+                return _buffer.AsMemory(0, length);
         }
     }
 
@@ -98,7 +105,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
             if (_socket.State == WebSocketState.Open)
                 await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, cancel).ConfigureAwait(false);
         }
-        catch (Exception e) when (e is WebSocketException or OperationCanceledException or InvalidOperationException or IOException)
+        catch (Exception e)
+            when (e is WebSocketException or OperationCanceledException or InvalidOperationException or IOException)
         {
             // It is being given up in any case.
         }
@@ -118,7 +126,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     {
         _socket.Dispose();
         var buffer = Interlocked.Exchange(ref _buffer, []);
-        if (buffer.Length > 0) ArrayPool<byte>.Shared.Return(buffer);
+        if (buffer.Length > 0)
+            ArrayPool<byte>.Shared.Return(buffer);
     }
 
     [UnsupportedOSPlatform("browser")]
@@ -126,17 +135,24 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     {
         _socket.Options.KeepAliveInterval = options.SilenceLimit / 3;
 #if NET9_0_OR_GREATER
-        if (!options.WatchesSilence) _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
+        if (!options.WatchesSilence)
+            _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
 #endif
         _socket.Options.CollectHttpResponseDetails = true;
-        if (accessToken.Length > 0) _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);
+        if (accessToken.Length > 0)
+            _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);
     }
 
     /// <summary>A browser sets no headers, so the token goes as a subprotocol. The server then tells a rejection by a frame.</summary>
     private void PrepareInBrowser(string accessToken)
     {
-        if (accessToken.Length == 0) return;
-        var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes(accessToken)).Replace('+', '-').Replace('/', '_').TrimEnd('=');
+        if (accessToken.Length == 0)
+            return;
+        var encoded = Convert
+            .ToBase64String(Encoding.UTF8.GetBytes(accessToken))
+            .Replace('+', '-')
+            .Replace('/', '_')
+            .TrimEnd('=');
         _socket.Options.AddSubProtocol("actorcluster.v1");
         _socket.Options.AddSubProtocol($"actorcluster.bearer.{encoded}");
     }
@@ -144,7 +160,9 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     private void Grow()
     {
         if (_buffer.Length >= options.FrameBytesMax)
-            throw new WebSocketException($"The server sent a frame of more than {options.FrameBytesMax} bytes; raise FrameBytesMax if that is expected.");
+            throw new WebSocketException(
+                $"The server sent a frame of more than {options.FrameBytesMax} bytes; raise FrameBytesMax if that is expected."
+            );
         var larger = ArrayPool<byte>.Shared.Rent(_buffer.Length * 2);
         _buffer.CopyTo(larger, 0);
         ArrayPool<byte>.Shared.Return(_buffer);
@@ -158,11 +176,14 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
             while (TakeQueued() is { } frames)
             {
                 foreach (var frame in frames)
-                    await _socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, stopping).ConfigureAwait(false);
+                    await _socket
+                        .SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, stopping)
+                        .ConfigureAwait(false);
                 frames.Clear();
             }
         }
-        catch (Exception e) when (e is WebSocketException or OperationCanceledException or InvalidOperationException or IOException)
+        catch (Exception e)
+            when (e is WebSocketException or OperationCanceledException or InvalidOperationException or IOException)
         {
             _socket.Abort(); // The reading side notices and ends the connection; what was queued is sent again on the next one.
         }

@@ -41,15 +41,18 @@ internal sealed class ClientDriver : IAsyncDisposable
     /// <summary>What the session says now.</summary>
     public T Ask<T>(Func<ClientSession, T> question)
     {
-        lock (_gate) return question(_session);
+        lock (_gate)
+            return question(_session);
     }
 
     public Task ConnectAsync(CancellationToken cancel)
     {
         lock (_gate)
         {
-            if (_ended is null) _running ??= Task.Run(RunAsync, CancellationToken.None);
-            else _welcomed.TrySetException(_ended);
+            if (_ended is null)
+                _running ??= Task.Run(RunAsync, CancellationToken.None);
+            else
+                _welcomed.TrySetException(_ended);
         }
         return _welcomed.Task.WaitAsync(cancel);
     }
@@ -62,7 +65,10 @@ internal sealed class ClientDriver : IAsyncDisposable
         {
             ExpectSendable(command.Kind, command.Body);
             if (!_session.HasPlace(_options.WaitingMax))
-                throw new ClusterClientException(ErrorCodes.TooManyWaiting, $"{_options.WaitingMax} commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent.");
+                throw new ClusterClientException(
+                    ErrorCodes.TooManyWaiting,
+                    $"{_options.WaitingMax} commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent."
+                );
             _session.Submit(command, _callerEffects);
             Queue(_callerEffects);
             _callerEffects.Clear(); // A submission only sends.
@@ -93,7 +99,8 @@ internal sealed class ClientDriver : IAsyncDisposable
 
     public ValueTask DisposeAsync()
     {
-        lock (_gate) _disposing ??= Task.Run(StopAsync);
+        lock (_gate)
+            _disposing ??= Task.Run(StopAsync);
         return new ValueTask(_disposing);
     }
 
@@ -101,16 +108,19 @@ internal sealed class ClientDriver : IAsyncDisposable
     /// <exception cref="ArgumentException">The command is longer than a frame may be.</exception>
     private void ExpectSendable(CommandKind kind, byte[] body)
     {
-        if (_ended is not null) throw new ClusterClientException(_ended.Code, _ended.Message, _ended.InnerException);
+        if (_ended is not null)
+            throw new ClusterClientException(_ended.Code, _ended.Message, _ended.InnerException);
         if (body.Length + ClientFrames.HeadBytesMax > _session.FrameBytesMax)
             throw new ArgumentException(
-                $"The command '{kind}' takes {body.Length} bytes; the server accepts frames of {_session.FrameBytesMax}. Send less at a time.");
+                $"The command '{kind}' takes {body.Length} bytes; the server accepts frames of {_session.FrameBytesMax}. Send less at a time."
+            );
     }
 
     private async Task StopAsync()
     {
         ClientConnection? connection;
-        lock (_gate) connection = _connection;
+        lock (_gate)
+            connection = _connection;
         if (connection is not null)
         {
             using var limit = new CancellationTokenSource(CloseLimit, _options.Time);
@@ -119,8 +129,15 @@ internal sealed class ClientDriver : IAsyncDisposable
         await _stopping.CancelAsync().ConfigureAwait(false);
         connection?.Abort();
         // A handler that never returns must not hold up its owner, nor may one that disposes its own client wait for itself.
-        if (_running is { } running) await Task.WhenAny(running, Task.Delay(CloseLimit, _options.Time, CancellationToken.None)).ConfigureAwait(false);
-        Finish(new ClusterClientException(ErrorCodes.Disposed, "The client was disposed before the answer came; the command may have taken effect."));
+        if (_running is { } running)
+            await Task.WhenAny(running, Task.Delay(CloseLimit, _options.Time, CancellationToken.None))
+                .ConfigureAwait(false);
+        Finish(
+            new ClusterClientException(
+                ErrorCodes.Disposed,
+                "The client was disposed before the answer came; the command may have taken effect."
+            )
+        );
     }
 
     private async Task RunAsync()
@@ -131,7 +148,8 @@ internal sealed class ClientDriver : IAsyncDisposable
             while (!_stop.IsCancellationRequested && _ended is null)
             {
                 var reason = await ServeAsync(effects).ConfigureAwait(false);
-                lock (_gate) _session.Lost(reason, Now, effects);
+                lock (_gate)
+                    _session.Lost(reason, Now, effects);
                 Perform(effects);
             }
         }
@@ -141,14 +159,23 @@ internal sealed class ClientDriver : IAsyncDisposable
         }
         catch (Exception e)
         {
-            var failed = new ClusterClientException(ErrorCodes.HandlerFailed, $"A handler of the client's events failed, which ended the client: {e.Message}", e);
+            var failed = new ClusterClientException(
+                ErrorCodes.HandlerFailed,
+                $"A handler of the client's events failed, which ended the client: {e.Message}",
+                e
+            );
             Finish(failed);
             foreach (var effect in effects) // What was decided behind the handler's call belongs to no queue any more.
             {
-                if (effect is ClientEffect.Complete answered) answered.Command.TrySetResult(answered.Answer);
-                else if (effect is ClientEffect.Reset reset) reset.Command.TrySetException(failed);
+                if (effect is ClientEffect.Complete answered)
+                    answered.Command.TrySetResult(answered.Answer);
+                else if (effect is ClientEffect.Reset reset)
+                    reset.Command.TrySetException(failed);
             }
-            try { _client.Raise(new ConnectionChange.Ended(failed.Code, failed.Message)); }
+            try
+            {
+                _client.Raise(new ConnectionChange.Ended(failed.Code, failed.Message));
+            }
             catch (Exception again) when (again is not OutOfMemoryException) { } // It is that handler.
         }
     }
@@ -157,13 +184,17 @@ internal sealed class ClientDriver : IAsyncDisposable
     private async Task<string> ServeAsync(List<ClientEffect> effects)
     {
         HostAttempt next;
-        lock (_gate) next = _session.NextHost();
+        lock (_gate)
+            next = _session.NextHost();
         var pause = next.Pause + next.RandomPause * Random.Shared.NextDouble();
-        if (pause > TimeSpan.Zero) await Task.Delay(pause, _options.Time, _stop).ConfigureAwait(false);
+        if (pause > TimeSpan.Zero)
+            await Task.Delay(pause, _options.Time, _stop).ConfigureAwait(false);
 
         var token = await _tokens.ForAttemptAsync(next.Limit, _stop).ConfigureAwait(false);
-        if (token.Failure is { } failure && token.Value.Length == 0) return failure;
-        lock (_gate) _session.UsesEarlierToken = token.Failure is not null;
+        if (token.Failure is { } failure && token.Value.Length == 0)
+            return failure;
+        lock (_gate)
+            _session.UsesEarlierToken = token.Failure is not null;
 
         using var connection = new ClientConnection(_options, _stop);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(_stop);
@@ -172,12 +203,15 @@ internal sealed class ClientDriver : IAsyncDisposable
             await connection.ConnectAsync(next.Host, token.Value, next.Limit).ConfigureAwait(false);
             Open(connection, effects);
             using var ticking = _options.Time.CreateTimer(_ => Tick(connection), null, TickEvery, TickEvery);
-            using var silence = _options.WatchesSilence ? new SilenceWatch(connection, _options, () => Ping(connection)) : null;
+            using var silence = _options.WatchesSilence
+                ? new SilenceWatch(connection, _options, () => Ping(connection))
+                : null;
             return await ReadAsync(connection, next.Limit, effects, over.Token).ConfigureAwait(false);
         }
         catch (WebSocketException) when (connection.SignInRejection is { } status)
         {
-            lock (_gate) return _session.SignInRejected((int)status, hasCallback: _options.AccessToken is not null);
+            lock (_gate)
+                return _session.SignInRejected((int)status, hasCallback: _options.AccessToken is not null);
         }
         catch (Exception) when (connection.GivenUpBecause is not null)
         {
@@ -187,14 +221,18 @@ internal sealed class ClientDriver : IAsyncDisposable
         {
             return $"{next.Host} did not answer within {next.Limit}; ConnectTimeout is {_options.ConnectTimeout}, doubled with each round.";
         }
-        catch (Exception e) when (e is WebSocketException or IOException or ObjectDisposedException || (e is OperationCanceledException && _stop.IsCancellationRequested))
+        catch (Exception e)
+            when (e is WebSocketException or IOException or ObjectDisposedException
+                || (e is OperationCanceledException && _stop.IsCancellationRequested)
+            )
         {
             return e.InnerException is { } inner ? $"{e.Message} {inner.Message}" : e.Message;
         }
         finally
         {
             await over.CancelAsync().ConfigureAwait(false);
-            lock (_gate) _connection = null;
+            lock (_gate)
+                _connection = null;
             connection.Abort();
         }
     }
@@ -211,7 +249,11 @@ internal sealed class ClientDriver : IAsyncDisposable
     }
 
     private async Task<string> ReadAsync(
-        ClientConnection connection, TimeSpan welcomeLimit, List<ClientEffect> effects, CancellationToken over)
+        ClientConnection connection,
+        TimeSpan welcomeLimit,
+        List<ClientEffect> effects,
+        CancellationToken over
+    )
     {
         var limit = connection.Within(welcomeLimit);
         try
@@ -233,7 +275,8 @@ internal sealed class ClientDriver : IAsyncDisposable
                     limit = null;
                     _ = _tokens.KeepRenewedAsync(Ask(static s => s.ExpiresIn), _client.RenewAsync, over);
                 }
-                if (Perform(effects) is { } reason) return reason;
+                if (Perform(effects) is { } reason)
+                    return reason;
             }
         }
         finally
@@ -247,8 +290,10 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         foreach (var effect in effects)
         {
-            if (effect is ClientEffect.Send(var frame)) _connection?.Enqueue(frame);
-            else if (effect is ClientEffect.SetTimer(var after, var timer)) _ = FireAsync(after, timer);
+            if (effect is ClientEffect.Send(var frame))
+                _connection?.Enqueue(frame);
+            else if (effect is ClientEffect.SetTimer(var after, var timer))
+                _ = FireAsync(after, timer);
         }
     }
 
@@ -304,12 +349,16 @@ internal sealed class ClientDriver : IAsyncDisposable
                     break;
                 case ClientEffect.Tell(var change):
                     _client.Raise(change);
-                    if (change is ConnectionChange.Connected) _welcomed.TrySetResult();
+                    if (change is ConnectionChange.Connected)
+                        _welcomed.TrySetResult();
                     break;
                 case ClientEffect.Reset(var command):
                     var target = command.Room.Length > 0 ? $" to room '{command.Room}'" : "";
-                    command.TrySetException(new ClientResetException(
-                        $"The server no longer knows this client's session; whether '{command.Kind}' {command.Id}{target} took effect is unknown."));
+                    command.TrySetException(
+                        new ClientResetException(
+                            $"The server no longer knows this client's session; whether '{command.Kind}' {command.Id}{target} took effect is unknown."
+                        )
+                    );
                     break;
                 case ClientEffect.Disconnect(var reason):
                     giveUp = reason;
@@ -347,11 +396,13 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         lock (_gate)
         {
-            if (_connection != connection || !connection.IsReading) return; // While a handler runs, answers lie unread.
+            if (_connection != connection || !connection.IsReading)
+                return; // While a handler runs, answers lie unread.
             _session.Tick(_callerEffects);
             Queue(_callerEffects);
             foreach (var effect in _callerEffects)
-                if (effect is ClientEffect.Disconnect(var reason)) connection.GiveUp(reason);
+                if (effect is ClientEffect.Disconnect(var reason))
+                    connection.GiveUp(reason);
             _callerEffects.Clear();
         }
     }
@@ -360,7 +411,8 @@ internal sealed class ClientDriver : IAsyncDisposable
     {
         lock (_gate)
         {
-            if (_connection != connection) return;
+            if (_connection != connection)
+                return;
             _session.Ping(_callerEffects);
             Queue(_callerEffects);
             _callerEffects.Clear();
@@ -377,8 +429,11 @@ internal sealed class ClientDriver : IAsyncDisposable
             left = _session.End();
             streams = _session.Entities.Clear();
         }
-        foreach (var stream in streams) stream.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
-        foreach (var command in left) command.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
-        if (_welcomed.TrySetException(why)) _ = _welcomed.Task.Exception; // Observed, should nobody be waiting.
+        foreach (var stream in streams)
+            stream.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
+        foreach (var command in left)
+            command.TrySetException(new ClusterClientException(why.Code, why.Message, why.InnerException));
+        if (_welcomed.TrySetException(why))
+            _ = _welcomed.Task.Exception; // Observed, should nobody be waiting.
     }
 }

@@ -32,7 +32,8 @@ public sealed class ClientEntity
     /// <summary>The state, with every command that was acknowledged before this call.</summary>
     /// <exception cref="CommandRefusedException">The user may not watch the entity, or it cannot be loaded.</exception>
     public async Task<EntityState> GetAsync(CancellationToken cancel = default) =>
-        (EntityState)(await _client.RunAsync(CommandKind.EntityState, "", _address, cancel).ConfigureAwait(false)).Found!;
+        (EntityState)
+            (await _client.RunAsync(CommandKind.EntityState, "", _address, cancel).ConfigureAwait(false)).Found!;
 
     /// <summary>Delivers the events in order and each once, through any reconnect, until it is cancelled or fails.</summary>
     /// <remarks>The handlers run as those of <see cref="ClusterClient"/>'s events do: one that throws ends the client.</remarks>
@@ -42,7 +43,12 @@ public sealed class ClientEntity
     /// <param name="cancel">Ends it.</param>
     /// <exception cref="CommandRefusedException">The server has denied or ended the stream.</exception>
     /// <exception cref="ClusterClientException">The client has ended.</exception>
-    public async Task FollowAsync(long after, Action<EntityEvent> onEvent, Action<long>? onRewound = null, CancellationToken cancel = default)
+    public async Task FollowAsync(
+        long after,
+        Action<EntityEvent> onEvent,
+        Action<long>? onRewound = null,
+        CancellationToken cancel = default
+    )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentNullException.ThrowIfNull(onEvent);

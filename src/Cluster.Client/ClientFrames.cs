@@ -8,79 +8,98 @@ namespace ActorCluster.Client;
 /// <summary>Writes the frames of a client.</summary>
 internal static class ClientFrames
 {
-    private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, SkipValidation = true };
+    private static readonly JsonWriterOptions Options = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        SkipValidation = true,
+    };
 
     /// <summary>What op, id and prev add to a command's body at most.</summary>
     public const int HeadBytesMax = 80;
 
     /// <summary>Asks for at most <paramref name="newestMax"/> items of each room, but not of conferences: one is what all its items made it.</summary>
-    public static byte[] Hello(string? token, IEnumerable<FollowedRoom> rooms, int? newestMax, bool wantsReads) => Write(json =>
-    {
-        json.WriteString("op"u8, "hello"u8);
-        json.WriteNumber("v"u8, 1);
-        if (token is not null) json.WriteString("token"u8, token);
-        if (wantsReads) json.WriteBoolean("reads"u8, true);
-        json.WriteStartArray("rooms"u8);
-        foreach (var room in rooms)
+    public static byte[] Hello(string? token, IEnumerable<FollowedRoom> rooms, int? newestMax, bool wantsReads) =>
+        Write(json =>
         {
-            json.WriteStartObject();
-            RoomAddress.Write(json, room.Name);
-            json.WriteNumber("after"u8, room.Cursor);
-            if (room.CursorAt > 0) json.WriteNumber("at"u8, room.CursorAt);
-            if (newestMax is { } newest && RoomAddress.KindOf(room.Name) != RoomKind.Conference) json.WriteNumber("newest"u8, newest);
-            json.WriteEndObject();
-        }
-        json.WriteEndArray();
-    });
+            json.WriteString("op"u8, "hello"u8);
+            json.WriteNumber("v"u8, 1);
+            if (token is not null)
+                json.WriteString("token"u8, token);
+            if (wantsReads)
+                json.WriteBoolean("reads"u8, true);
+            json.WriteStartArray("rooms"u8);
+            foreach (var room in rooms)
+            {
+                json.WriteStartObject();
+                RoomAddress.Write(json, room.Name);
+                json.WriteNumber("after"u8, room.Cursor);
+                if (room.CursorAt > 0)
+                    json.WriteNumber("at"u8, room.CursorAt);
+                if (newestMax is { } newest && RoomAddress.KindOf(room.Name) != RoomKind.Conference)
+                    json.WriteNumber("newest"u8, newest);
+                json.WriteEndObject();
+            }
+            json.WriteEndArray();
+        });
 
     /// <summary>A command without what is put before it at each sending: op, id and prev.</summary>
     /// <param name="kind">What it does.</param>
     /// <param name="room">Empty where it needs none.</param>
     /// <param name="fields">The rest.</param>
     /// <exception cref="ArgumentException">A text holds half of a surrogate pair.</exception>
-    public static byte[] Body(CommandKind kind, string room, CommandFields fields) => Write(json =>
-    {
-        json.WriteString("cmd"u8, NameOf(kind));
-        if (room.Length > 0) RoomAddress.Write(json, room);
-        WriteOptional(json, "kind"u8, fields.Kind);
-        WriteOptional(json, "entity"u8, fields.Entity);
-        WriteNumber(json, "stream"u8, fields.Stream);
-        WriteNumber(json, "at"u8, fields.At);
-        WriteNumber(json, "seq"u8, fields.Seq);
-        WriteOptional(json, "act"u8, fields.Act);
-        WriteOptional(json, "whom"u8, fields.Whom);
-        WriteOptional(json, "show"u8, fields.Show);
-        WriteOptional(json, "text"u8, fields.Text);
-        WriteNumber(json, "reply"u8, fields.Reply);
-        if (fields.Off) json.WriteBoolean("off"u8, true);
-        WriteOptional(json, "title"u8, fields.Title);
-        WriteOptional(json, "topic"u8, fields.Topic);
-        WriteNumber(json, "after"u8, fields.After);
-        WriteNumber(json, "before"u8, fields.Before);
-        WriteOptional(json, "behind"u8, fields.Behind);
-        WriteNumber(json, "limit"u8, fields.Limit);
-        WriteNumber(json, "newest"u8, fields.Newest);
-        WriteList(json, "users"u8, fields.Users);
-        WriteOptional(json, "name"u8, fields.Name);
-        WriteNumber(json, "bytes"u8, fields.Bytes);
-        WriteOptional(json, "file"u8, fields.File);
-        WriteList(json, "files"u8, fields.Files);
-        WriteList(json, "media"u8, fields.Media ?? fields.Plan?.Media);
-        WriteOptional(json, "type"u8, fields.Type);
-        WriteData(json, fields.Data);
-        WriteOptional(json, "accessToken"u8, fields.AccessToken);
-        WriteOptional(json, "author"u8, fields.Author);
-        WriteNumber(json, "since"u8, MsOf(fields.Since));
-        WriteNumber(json, "until"u8, MsOf(fields.Until));
-        if (fields.OnlyMessages) json.WriteBoolean("onlyMessages"u8, true);
-        if (fields.Invited) json.WriteBoolean("invited"u8, true);
-        if (fields.Plan is not { } plan) return;
-        WriteNumber(json, "starts"u8, plan.Starts?.ToUnixTimeMilliseconds());
-        if (plan.Expected != 0) json.WriteNumber("expected"u8, plan.Expected);
-        if (plan.PeopleMax != 0) json.WriteNumber("peopleMax"u8, plan.PeopleMax);
-        if (plan.Lobby) json.WriteBoolean("lobby"u8, true);
-        if (plan.Webinar) json.WriteBoolean("webinar"u8, true);
-    });
+    public static byte[] Body(CommandKind kind, string room, CommandFields fields) =>
+        Write(json =>
+        {
+            json.WriteString("cmd"u8, NameOf(kind));
+            if (room.Length > 0)
+                RoomAddress.Write(json, room);
+            WriteOptional(json, "kind"u8, fields.Kind);
+            WriteOptional(json, "entity"u8, fields.Entity);
+            WriteNumber(json, "stream"u8, fields.Stream);
+            WriteNumber(json, "at"u8, fields.At);
+            WriteNumber(json, "seq"u8, fields.Seq);
+            WriteOptional(json, "act"u8, fields.Act);
+            WriteOptional(json, "whom"u8, fields.Whom);
+            WriteOptional(json, "show"u8, fields.Show);
+            WriteOptional(json, "text"u8, fields.Text);
+            WriteNumber(json, "reply"u8, fields.Reply);
+            if (fields.Off)
+                json.WriteBoolean("off"u8, true);
+            WriteOptional(json, "title"u8, fields.Title);
+            WriteOptional(json, "topic"u8, fields.Topic);
+            WriteNumber(json, "after"u8, fields.After);
+            WriteNumber(json, "before"u8, fields.Before);
+            WriteOptional(json, "behind"u8, fields.Behind);
+            WriteNumber(json, "limit"u8, fields.Limit);
+            WriteNumber(json, "newest"u8, fields.Newest);
+            WriteList(json, "users"u8, fields.Users);
+            WriteOptional(json, "name"u8, fields.Name);
+            WriteNumber(json, "bytes"u8, fields.Bytes);
+            WriteOptional(json, "file"u8, fields.File);
+            WriteList(json, "files"u8, fields.Files);
+            WriteList(json, "media"u8, fields.Media ?? fields.Plan?.Media);
+            WriteOptional(json, "type"u8, fields.Type);
+            WriteData(json, fields.Data);
+            WriteOptional(json, "accessToken"u8, fields.AccessToken);
+            WriteOptional(json, "author"u8, fields.Author);
+            WriteNumber(json, "since"u8, MsOf(fields.Since));
+            WriteNumber(json, "until"u8, MsOf(fields.Until));
+            if (fields.OnlyMessages)
+                json.WriteBoolean("onlyMessages"u8, true);
+            if (fields.Invited)
+                json.WriteBoolean("invited"u8, true);
+            if (fields.Plan is not { } plan)
+                return;
+            WriteNumber(json, "starts"u8, plan.Starts?.ToUnixTimeMilliseconds());
+            if (plan.Expected != 0)
+                json.WriteNumber("expected"u8, plan.Expected);
+            if (plan.PeopleMax != 0)
+                json.WriteNumber("peopleMax"u8, plan.PeopleMax);
+            if (plan.Lobby)
+                json.WriteBoolean("lobby"u8, true);
+            if (plan.Webinar)
+                json.WriteBoolean("webinar"u8, true);
+        });
 
     /// <summary>A body with op, id and, above 0, prev put before it.</summary>
     public static byte[] Command(byte[] body, long id, long prev)
@@ -88,7 +107,8 @@ internal static class ClientFrames
         Span<byte> head = stackalloc byte[HeadBytesMax];
         var length = Put(head, 0, "{\"op\":\"cmd\",\"id\":"u8);
         length = Put(head, length, id);
-        if (prev > 0) length = Put(head, Put(head, length, ",\"prev\":"u8), prev);
+        if (prev > 0)
+            length = Put(head, Put(head, length, ",\"prev\":"u8), prev);
         head[length++] = (byte)',';
         var frame = new byte[length + body.Length - 1]; // The body's own brace is left out.
         head[..length].CopyTo(frame);
@@ -105,12 +125,14 @@ internal static class ClientFrames
 
     private static void WriteOptional(Utf8JsonWriter json, ReadOnlySpan<byte> name, string? text)
     {
-        if (text is not null) WriteText(json, name, text);
+        if (text is not null)
+            WriteText(json, name, text);
     }
 
     private static void WriteData(Utf8JsonWriter json, JsonElement? data)
     {
-        if (data is not { } value) return;
+        if (data is not { } value)
+            return;
         if (value.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null)
             throw new ArgumentException($"The data is {value.ValueKind}; give another JSON value, or no data.");
         json.WritePropertyName("data"u8);
@@ -126,12 +148,14 @@ internal static class ClientFrames
 
     private static void WriteNumber(Utf8JsonWriter json, ReadOnlySpan<byte> name, long? number)
     {
-        if (number is { } value) json.WriteNumber(name, value);
+        if (number is { } value)
+            json.WriteNumber(name, value);
     }
 
     private static void WriteList(Utf8JsonWriter json, ReadOnlySpan<byte> name, IEnumerable<string>? texts)
     {
-        if (texts is null) return;
+        if (texts is null)
+            return;
         json.WriteStartArray(name);
         foreach (var text in texts)
         {
@@ -145,60 +169,65 @@ internal static class ClientFrames
     {
         for (var i = text.AsSpan().IndexOfAnyInRange('\ud800', '\udfff'); i >= 0 && i < text.Length; i++)
         {
-            if (!char.IsSurrogate(text[i])) continue;
+            if (!char.IsSurrogate(text[i]))
+                continue;
             if (i + 1 == text.Length || !char.IsSurrogatePair(text[i], text[i + 1]))
-                throw new ArgumentException($"The character {i} of a text is half of a surrogate pair, which is no text; split text only between characters.");
+                throw new ArgumentException(
+                    $"The character {i} of a text is half of a surrogate pair, which is no text; split text only between characters."
+                );
             i++;
         }
     }
 
-    private static ReadOnlySpan<byte> NameOf(CommandKind kind) => kind switch
-    {
-        CommandKind.Create => "create"u8,
-        CommandKind.Join => "join"u8,
-        CommandKind.Leave => "leave"u8,
-        CommandKind.Say => "say"u8,
-        CommandKind.Edit => "edit"u8,
-        CommandKind.Delete => "delete"u8,
-        CommandKind.React => "react"u8,
-        CommandKind.Pin => "pinMessage"u8,
-        CommandKind.Unpin => "unpinMessage"u8,
-        CommandKind.StopMessage => "stopMessage"u8,
-        CommandKind.Pinned => "pinnedMessages"u8,
-        CommandKind.Do => "do"u8,
-        CommandKind.Schedule => "schedule"u8,
-        CommandKind.Read => "read"u8,
-        CommandKind.Typing => "typing"u8,
-        CommandKind.Focus => "focus"u8,
-        CommandKind.History or CommandKind.Fill => "history"u8,
-        CommandKind.Search => "search"u8,
-        CommandKind.Mentions => "mentions"u8,
-        CommandKind.Members => "members"u8,
-        CommandKind.Attach => "attach"u8,
-        CommandKind.File => "file"u8,
-        CommandKind.Rooms => "rooms"u8,
-        CommandKind.Presence => "presence"u8,
-        CommandKind.State => "state"u8,
-        CommandKind.Status => "status"u8,
-        CommandKind.Watch => "watch"u8,
-        CommandKind.Ping => "ping"u8,
-        CommandKind.SetData => "setData"u8,
-        CommandKind.Info => "info"u8,
-        CommandKind.Users => "users"u8,
-        CommandKind.Renew => "renew"u8,
-        CommandKind.Block => "block"u8,
-        CommandKind.Blocked => "blocked"u8,
-        CommandKind.Directory => "directory"u8,
-        CommandKind.GuestLink => "guestLink"u8,
-        CommandKind.Reschedule => "reschedule"u8,
-        CommandKind.EntityCommand => "entityCommand"u8,
-        CommandKind.EntityState => "entityState"u8,
-        CommandKind.Follow => "follow"u8,
-        CommandKind.Unfollow => "unfollow"u8,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
-    };
+    private static ReadOnlySpan<byte> NameOf(CommandKind kind) =>
+        kind switch
+        {
+            CommandKind.Create => "create"u8,
+            CommandKind.Join => "join"u8,
+            CommandKind.Leave => "leave"u8,
+            CommandKind.Say => "say"u8,
+            CommandKind.Edit => "edit"u8,
+            CommandKind.Delete => "delete"u8,
+            CommandKind.React => "react"u8,
+            CommandKind.Pin => "pinMessage"u8,
+            CommandKind.Unpin => "unpinMessage"u8,
+            CommandKind.StopMessage => "stopMessage"u8,
+            CommandKind.Pinned => "pinnedMessages"u8,
+            CommandKind.Do => "do"u8,
+            CommandKind.Schedule => "schedule"u8,
+            CommandKind.Read => "read"u8,
+            CommandKind.Typing => "typing"u8,
+            CommandKind.Focus => "focus"u8,
+            CommandKind.History or CommandKind.Fill => "history"u8,
+            CommandKind.Search => "search"u8,
+            CommandKind.Mentions => "mentions"u8,
+            CommandKind.Members => "members"u8,
+            CommandKind.Attach => "attach"u8,
+            CommandKind.File => "file"u8,
+            CommandKind.Rooms => "rooms"u8,
+            CommandKind.Presence => "presence"u8,
+            CommandKind.State => "state"u8,
+            CommandKind.Status => "status"u8,
+            CommandKind.Watch => "watch"u8,
+            CommandKind.Ping => "ping"u8,
+            CommandKind.SetData => "setData"u8,
+            CommandKind.Info => "info"u8,
+            CommandKind.Users => "users"u8,
+            CommandKind.Renew => "renew"u8,
+            CommandKind.Block => "block"u8,
+            CommandKind.Blocked => "blocked"u8,
+            CommandKind.Directory => "directory"u8,
+            CommandKind.GuestLink => "guestLink"u8,
+            CommandKind.Reschedule => "reschedule"u8,
+            CommandKind.EntityCommand => "entityCommand"u8,
+            CommandKind.EntityState => "entityState"u8,
+            CommandKind.Follow => "follow"u8,
+            CommandKind.Unfollow => "unfollow"u8,
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, null),
+        };
 
-    private static long? MsOf(DateTimeOffset? time) => time is { } given ? Math.Max(0, given.ToUnixTimeMilliseconds()) : null;
+    private static long? MsOf(DateTimeOffset? time) =>
+        time is { } given ? Math.Max(0, given.ToUnixTimeMilliseconds()) : null;
 
     private static int Put(Span<byte> head, int at, ReadOnlySpan<byte> bytes)
     {

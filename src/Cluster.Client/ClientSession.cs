@@ -16,9 +16,17 @@ internal sealed class ClientSession
     /// <summary>A connection that broke sooner counts as one more failed attempt, so that a node in trouble is not hammered.</summary>
     private static readonly TimeSpan HeldLongEnough = TimeSpan.FromSeconds(1);
     private const int SpreadMaxMs = 60_000;
-    private const string EarlierTokenRejected = "The AccessToken callback failed, and the server rejected the earlier token.";
+    private const string EarlierTokenRejected =
+        "The AccessToken callback failed, and the server rejected the earlier token.";
 
-    private enum Phase { Down, AwaitingWelcome, Up, Closing, Ended }
+    private enum Phase
+    {
+        Down,
+        AwaitingWelcome,
+        Up,
+        Closing,
+        Ended,
+    }
 
     private readonly HostList _hosts;
     private readonly CommandWindow _commands;
@@ -94,15 +102,23 @@ internal sealed class ClientSession
     /// <summary>The connection, or the attempt to make one, is over.</summary>
     public void Lost(string reason, TimeSpan now, List<ClientEffect> effects)
     {
-        if (_phase == Phase.Ended) return;
+        if (_phase == Phase.Ended)
+            return;
         _phase = Phase.Down;
-        if (_welcomedNow && now - _welcomedAt >= HeldLongEnough) _hosts.Settled();
-        effects.Add(new ClientEffect.Tell(
-            _welcomedNow ? new ConnectionChange.Lost(reason) : new ConnectionChange.AttemptFailed(_hosts.Current!, reason)));
+        if (_welcomedNow && now - _welcomedAt >= HeldLongEnough)
+            _hosts.Settled();
+        effects.Add(
+            new ClientEffect.Tell(
+                _welcomedNow
+                    ? new ConnectionChange.Lost(reason)
+                    : new ConnectionChange.AttemptFailed(_hosts.Current!, reason)
+            )
+        );
         (_wasWelcomed, _welcomedNow, Node) = (_welcomedNow, false, "");
         _commands.Close();
         _rooms.Interrupt();
-        if (ClientId.Length == 0 || _fatalCode == ErrorCodes.NoUser) GiveUpIfHopeless(reason, effects);
+        if (ClientId.Length == 0 || _fatalCode == ErrorCodes.NoUser)
+            GiveUpIfHopeless(reason, effects);
     }
 
     /// <inheritdoc cref="CommandWindow.HasPlace" />
@@ -120,37 +136,46 @@ internal sealed class ClientSession
 
     public void Due(RetryTimer timer, List<ClientEffect> effects)
     {
-        if (timer.Connection != _commands.Connection || !IsUp) return; // The next welcome has sent, or will send, everything again.
-        if (timer.Target is RetryLane lane) _commands.Due(lane, effects);
-        else if (timer.Target is PendingCommand read) _commands.Due(read, effects);
-        else if (timer.Target is FollowedRoom room) _rooms.FillAgain(room);
+        if (timer.Connection != _commands.Connection || !IsUp)
+            return; // The next welcome has sent, or will send, everything again.
+        if (timer.Target is RetryLane lane)
+            _commands.Due(lane, effects);
+        else if (timer.Target is PendingCommand read)
+            _commands.Due(read, effects);
+        else if (timer.Target is FollowedRoom room)
+            _rooms.FillAgain(room);
         _commands.Advance(effects);
     }
 
     /// <summary>To be called each second.</summary>
     public void Tick(List<ClientEffect> effects)
     {
-        if (IsUp && !_commands.Tick(effects)) Disconnect("The node answers neither commands nor a ping.", effects);
+        if (IsUp && !_commands.Tick(effects))
+            Disconnect("The node answers neither commands nor a ping.", effects);
     }
 
     /// <summary>Asks the server for a sign of life.</summary>
     public void Ping(List<ClientEffect> effects)
     {
-        if (IsUp) _commands.SendPing(effects);
+        if (IsUp)
+            _commands.SendPing(effects);
     }
 
     /// <summary>The server answered the upgrade with 401 or 403. Returns the reason for <see cref="Lost"/>.</summary>
     /// <remarks>A client without a token callback that was welcomed before keeps trying: its credentials may be renewed elsewhere.</remarks>
     public string SignInRejected(int status, bool hasCallback)
     {
-        if (UsesEarlierToken) return EarlierTokenRejected;
-        if (hasCallback || ClientId.Length == 0) _fatalCode = ErrorCodes.NoUser;
+        if (UsesEarlierToken)
+            return EarlierTokenRejected;
+        if (hasCallback || ClientId.Length == 0)
+            _fatalCode = ErrorCodes.NoUser;
         return $"The sign-in is missing or was rejected (HTTP {status}); check AccessToken, or the credentials that ConfigureSocket adds.";
     }
 
     public void Received(ReadOnlySpan<byte> frame, TimeSpan now, List<ClientEffect> effects)
     {
-        if (_phase is not (Phase.AwaitingWelcome or Phase.Up)) return;
+        if (_phase is not (Phase.AwaitingWelcome or Phase.Up))
+            return;
         try
         {
             _frame.Read(frame);
@@ -162,11 +187,21 @@ internal sealed class ClientSession
         }
         switch (_frame.Op)
         {
-            case "bye": Bye(effects); break;
-            case "goaway": GoAway(effects); break;
-            case "token": _token = _frame.Token ?? _token; break;
-            case "welcome" when !IsUp: Welcome(now, effects); break;
-            case var op when IsUp: Take(op, effects); break;
+            case "bye":
+                Bye(effects);
+                break;
+            case "goaway":
+                GoAway(effects);
+                break;
+            case "token":
+                _token = _frame.Token ?? _token;
+                break;
+            case "welcome" when !IsUp:
+                Welcome(now, effects);
+                break;
+            case var op when IsUp:
+                Take(op, effects);
+                break;
         }
     }
 
@@ -175,20 +210,48 @@ internal sealed class ClientSession
         _commands.Heard();
         switch (op)
         {
-            case "ok": Accepted(effects); break;
-            case "err": Refused(effects); break;
-            case "items": _rooms.Items(_frame.Room, _frame.TakeItems(), effects); break;
-            case "grow": _rooms.Grow(_frame, effects); break;
-            case "skip" or "rewind": Moved(effects); break;
-            case "left": _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects); break;
-            case "event": Entities.Event(_frame, effects); break;
-            case "unfollowed": Entities.Ended(_frame, effects); break;
-            case "typing": effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User))); break;
-            case "rooms": effects.Add(new ClientEffect.RoomsChanged()); break;
-            case "read": effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition())); break;
-            case "presence": effects.Add(new ClientEffect.People(_frame.TakeStatuses())); break;
-            case "profiles": effects.Add(new ClientEffect.ProfilesChanged(_frame.Users)); break;
-            case "spread": TakeSpread(); break;
+            case "ok":
+                Accepted(effects);
+                break;
+            case "err":
+                Refused(effects);
+                break;
+            case "items":
+                _rooms.Items(_frame.Room, _frame.TakeItems(), effects);
+                break;
+            case "grow":
+                _rooms.Grow(_frame, effects);
+                break;
+            case "skip" or "rewind":
+                Moved(effects);
+                break;
+            case "left":
+                _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects);
+                break;
+            case "event":
+                Entities.Event(_frame, effects);
+                break;
+            case "unfollowed":
+                Entities.Ended(_frame, effects);
+                break;
+            case "typing":
+                effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User)));
+                break;
+            case "rooms":
+                effects.Add(new ClientEffect.RoomsChanged());
+                break;
+            case "read":
+                effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition()));
+                break;
+            case "presence":
+                effects.Add(new ClientEffect.People(_frame.TakeStatuses()));
+                break;
+            case "profiles":
+                effects.Add(new ClientEffect.ProfilesChanged(_frame.Users));
+                break;
+            case "spread":
+                TakeSpread();
+                break;
         }
         _commands.Advance(effects);
     }
@@ -197,15 +260,23 @@ internal sealed class ClientSession
     {
         if (User.Length > 0 && _frame.User.Length > 0 && _frame.User != User) // What waits would be said in his name.
         {
-            effects.Add(new ClientEffect.GiveUp(ErrorCodes.OtherUser, $"The server takes this client for {_frame.User} now, and it was made for {User}; create a new client."));
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.OtherUser,
+                    $"The server takes this client for {_frame.User} now, and it was made for {User}; create a new client."
+                )
+            );
             return;
         }
         var isReset = ClientId.Length > 0 && (!_frame.Resumed || _frame.Client != ClientId);
-        if (ClientId.Length > 0) FailOvers++;
+        if (ClientId.Length > 0)
+            FailOvers++;
         (_phase, _welcomedNow, _welcomedAt) = (Phase.Up, true, now);
         (ClientId, Node, _token) = (_frame.Client, _frame.Node, _frame.Token ?? _token);
-        if (_frame.User.Length > 0) User = _frame.User;
-        if (_frame.FrameBytesLimit > 0) FrameBytesMax = _frame.FrameBytesLimit;
+        if (_frame.User.Length > 0)
+            User = _frame.User;
+        if (_frame.FrameBytesLimit > 0)
+            FrameBytesMax = _frame.FrameBytesLimit;
         ExpiresIn = _frame.ExpiresIn;
         TakeSpread();
         TakeHosts();
@@ -221,19 +292,22 @@ internal sealed class ClientSession
 
     private void TakeHosts()
     {
-        if (_frame.Hosts.Count > 0) Servers = [.. _frame.Hosts];
+        if (_frame.Hosts.Count > 0)
+            Servers = [.. _frame.Hosts];
         _hosts.Replace(_frame.Hosts.ConvertAll(host => host.Url));
     }
 
     private void TakeSpread()
     {
-        if (_frame.SpreadMs >= 0) _spread = TimeSpan.FromMilliseconds(Math.Min(_frame.SpreadMs, SpreadMaxMs));
+        if (_frame.SpreadMs >= 0)
+            _spread = TimeSpan.FromMilliseconds(Math.Min(_frame.SpreadMs, SpreadMaxMs));
     }
 
     private void Bye(List<ClientEffect> effects)
     {
         _lastByeCode = _frame.Code;
-        if (_frame.Code == ErrorCodes.NotServing) _hosts.Answered();
+        if (_frame.Code == ErrorCodes.NotServing)
+            _hosts.Answered();
         if (_frame.Code == ErrorCodes.NoUser && UsesEarlierToken)
         {
             Disconnect(EarlierTokenRejected, effects);
@@ -244,7 +318,14 @@ internal sealed class ClientSession
             _token = null; // The next hello, to the same host, asks for a new client id.
             _hosts.Stay();
         }
-        else if (_frame.Code is ErrorCodes.NoUser or ErrorCodes.ForeignOrigin or ErrorCodes.BadVersion or ErrorCodes.BadFrame or ErrorCodes.FrameTooLong)
+        else if (
+            _frame.Code
+            is ErrorCodes.NoUser
+                or ErrorCodes.ForeignOrigin
+                or ErrorCodes.BadVersion
+                or ErrorCodes.BadFrame
+                or ErrorCodes.FrameTooLong
+        )
         {
             _fatalCode = _frame.Code;
         }
@@ -270,25 +351,37 @@ internal sealed class ClientSession
         if (_fatalCode.Length > 0)
             effects.Add(new ClientEffect.GiveUp(_fatalCode, $"{_hosts.Current} refused this client: {reason}"));
         else if (_hosts.Rounds >= _connectRoundsMax && _lastByeCode == ErrorCodes.Expired)
-            effects.Add(new ClientEffect.GiveUp(ErrorCodes.Expired,
-                $"The sign-in had expired in {_connectRoundsMax} rounds; supply a current one."));
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.Expired,
+                    $"The sign-in had expired in {_connectRoundsMax} rounds; supply a current one."
+                )
+            );
         else if (_hosts.Rounds >= _connectRoundsMax)
-            effects.Add(new ClientEffect.GiveUp(ErrorCodes.Unreachable,
-                $"No host welcomed this client in {_connectRoundsMax} rounds; the last one, {_hosts.Current}, failed with: {reason} " +
-                $"Check the addresses in Hosts, or raise ConnectRoundsMax."));
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.Unreachable,
+                    $"No host welcomed this client in {_connectRoundsMax} rounds; the last one, {_hosts.Current}, failed with: {reason} "
+                        + $"Check the addresses in Hosts, or raise ConnectRoundsMax."
+                )
+            );
     }
 
     private void Accepted(List<ClientEffect> effects)
     {
-        if (_commands.Answered(_frame.Id) is { } command) Accept(command, effects); // Else a repeat's answer, where the first one counted, or a ping's.
+        if (_commands.Answered(_frame.Id) is { } command)
+            Accept(command, effects); // Else a repeat's answer, where the first one counted, or a ping's.
     }
 
     private void Accept(PendingCommand command, List<ClientEffect> effects)
     {
         _commands.Settle(command);
-        if (command.OpensRoom) _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
-        else if (command.Kind == CommandKind.Leave) _rooms.Left(command.Room);
-        if (command.OpensRoom) _rooms.Told(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
+        if (command.OpensRoom)
+            _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
+        else if (command.Kind == CommandKind.Leave)
+            _rooms.Left(command.Room);
+        if (command.OpensRoom)
+            _rooms.Told(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
         if (command.Kind == CommandKind.Fill)
         {
             _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
@@ -302,21 +395,26 @@ internal sealed class ClientSession
         }
 
         var found = _frame.FoundBy(command.Kind);
-        if (found is HistoryPage page) _rooms.Saw(command.Room, page);
+        if (found is HistoryPage page)
+            _rooms.Saw(command.Room, page);
         effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, found)));
     }
 
     private void Moved(List<ClientEffect> effects)
     {
-        if (_frame.Op == "skip") _rooms.Skip(_frame.Room, _frame.After ?? 0, effects);
-        else _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects);
+        if (_frame.Op == "skip")
+            _rooms.Skip(_frame.Room, _frame.After ?? 0, effects);
+        else
+            _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects);
         _rooms.Told(_frame.Room, _frame.After ?? 0, _frame.AtUnixMs);
     }
 
     private void Refused(List<ClientEffect> effects)
     {
-        if (_frame.Id == 0) effects.Add(new ClientEffect.Tell(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message)));
-        if (_commands.Answered(_frame.Id) is not { } command) return;
+        if (_frame.Id == 0)
+            effects.Add(new ClientEffect.Tell(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message)));
+        if (_commands.Answered(_frame.Id) is not { } command)
+            return;
         if (_frame.Retry)
         {
             _commands.RetryLater(command, _frame.AfterMs, effects);
@@ -333,10 +431,16 @@ internal sealed class ClientSession
         else
         {
             _commands.Settle(command);
-            if (command.OpensRoom) _rooms.NotOpened(command.Room);
-            if (command.Kind == CommandKind.Fill) _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
-            else if (command.Kind == CommandKind.Follow) Entities.Ended(_frame, effects);
-            else effects.Add(new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message, Found: _frame.Starts)));
+            if (command.OpensRoom)
+                _rooms.NotOpened(command.Room);
+            if (command.Kind == CommandKind.Fill)
+                _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
+            else if (command.Kind == CommandKind.Follow)
+                Entities.Ended(_frame, effects);
+            else
+                effects.Add(
+                    new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message, Found: _frame.Starts))
+                );
         }
     }
 }

@@ -13,7 +13,8 @@ public sealed partial class ClusterClient
     /// <returns>The sequence number of the creation.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown.</exception>
-    public Task<long> CreateAsync(string room, CancellationToken cancel = default) => SeqAsync(CommandKind.Create, room, default, cancel);
+    public Task<long> CreateAsync(string room, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Create, room, default, cancel);
 
     /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/*[not(self::param)]" />
     /// <param name="room">Its name.</param>
@@ -32,8 +33,25 @@ public sealed partial class ClusterClient
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/returns|/exception" />
     public Task<long> CreateWithDataAsync(
-        string room, string? type, JsonElement? data, string? title = null, string? topic = null, CancellationToken cancel = default) =>
-        SeqAsync(CommandKind.Create, room, new() { Title = title, Topic = topic, Type = type, Data = data }, cancel);
+        string room,
+        string? type,
+        JsonElement? data,
+        string? title = null,
+        string? topic = null,
+        CancellationToken cancel = default
+    ) =>
+        SeqAsync(
+            CommandKind.Create,
+            room,
+            new()
+            {
+                Title = title,
+                Topic = topic,
+                Type = type,
+                Data = data,
+            },
+            cancel
+        );
 
     /// <summary>Replaces a room's type and data. Moderators and owners may, and in a direct conversation both users.</summary>
     /// <param name="room">A chat room.</param>
@@ -56,7 +74,8 @@ public sealed partial class ClusterClient
     /// <returns>The user's join. Items after it may be raised before the returned task has completed.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInvited"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; joining again is safe.</exception>
-    public Task<Joined> JoinAsync(string room, CancellationToken cancel = default) => FindAsync<Joined>(CommandKind.Join, Named(room), default, cancel);
+    public Task<Joined> JoinAsync(string room, CancellationToken cancel = default) =>
+        FindAsync<Joined>(CommandKind.Join, Named(room), default, cancel);
 
     /// <summary>Works like <see cref="JoinAsync"/>, but the stream begins with the room's most recent items.</summary>
     /// <param name="room">The room.</param>
@@ -69,7 +88,8 @@ public sealed partial class ClusterClient
     /// <exception cref="ClientResetException">The outcome is unknown; joining again is safe.</exception>
     public Task<Joined> JoinNewestAsync(string room, int newest, CancellationToken cancel = default)
     {
-        if (newest is < 0 or > ListMax) throw new ArgumentOutOfRangeException(nameof(newest), newest, $"Give 0 to {ListMax} items.");
+        if (newest is < 0 or > ListMax)
+            throw new ArgumentOutOfRangeException(nameof(newest), newest, $"Give 0 to {ListMax} items.");
         return FindAsync<Joined>(CommandKind.Join, Named(room), new() { Newest = newest }, cancel);
     }
 
@@ -79,7 +99,8 @@ public sealed partial class ClusterClient
     /// <returns>The sequence number of the leave.</returns>
     /// <exception cref="CommandRefusedException">Nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; leaving again is safe.</exception>
-    public Task<long> LeaveAsync(string room, CancellationToken cancel = default) => SeqAsync(CommandKind.Leave, room, default, cancel);
+    public Task<long> LeaveAsync(string room, CancellationToken cancel = default) =>
+        SeqAsync(CommandKind.Leave, room, default, cancel);
 
     /// <summary>Sends a message to a room that the user has joined.</summary>
     /// <param name="room">The room.</param>
@@ -123,8 +144,14 @@ public sealed partial class ClusterClient
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="SayAsync(string, string, CancellationToken)" path="/returns|/exception" />
     public Task<long> SayWithDataAsync(
-        string room, string text, string? type, JsonElement? data, long reply = 0, IReadOnlyCollection<RoomFile>? files = null,
-        CancellationToken cancel = default)
+        string room,
+        string text,
+        string? type,
+        JsonElement? data,
+        long reply = 0,
+        IReadOnlyCollection<RoomFile>? files = null,
+        CancellationToken cancel = default
+    )
     {
         ArgumentNullException.ThrowIfNull(text);
         var fields = new CommandFields
@@ -145,10 +172,26 @@ public sealed partial class ClusterClient
     /// <param name="data">Any JSON value but null, of at most 8,192 bytes and 16 levels.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="EditAsync" path="/returns|/exception" />
-    public Task<long> EditWithDataAsync(string room, long seq, string text, JsonElement data, CancellationToken cancel = default)
+    public Task<long> EditWithDataAsync(
+        string room,
+        long seq,
+        string text,
+        JsonElement data,
+        CancellationToken cancel = default
+    )
     {
         ArgumentNullException.ThrowIfNull(text);
-        return SeqAsync(CommandKind.Edit, room, new() { Seq = From(1, seq), Text = text, Data = data }, cancel);
+        return SeqAsync(
+            CommandKind.Edit,
+            room,
+            new()
+            {
+                Seq = From(1, seq),
+                Text = text,
+                Data = data,
+            },
+            cancel
+        );
     }
 
     /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>
@@ -190,10 +233,26 @@ public sealed partial class ClusterClient
     /// Such as <see cref="ErrorCodes.NoSuchMessage"/>; nothing took effect, as a rule.
     /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>
-    public Task<long> ReactAsync(string room, long seq, string emoji, bool off = false, CancellationToken cancel = default)
+    public Task<long> ReactAsync(
+        string room,
+        long seq,
+        string emoji,
+        bool off = false,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(emoji);
-        return SeqAsync(CommandKind.React, room, new() { Seq = From(1, seq), Text = emoji, Off = off }, cancel);
+        return SeqAsync(
+            CommandKind.React,
+            room,
+            new()
+            {
+                Seq = From(1, seq),
+                Text = emoji,
+                Off = off,
+            },
+            cancel
+        );
     }
 
     /// <summary>
@@ -232,10 +291,26 @@ public sealed partial class ClusterClient
     /// <returns>The sequence of it, 0 where it was so already.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotAllowed"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">The outcome is unknown; doing it again is safe.</exception>
-    public Task<long> DoAsync(string room, string act, string? whom = null, string? text = null, CancellationToken cancel = default)
+    public Task<long> DoAsync(
+        string room,
+        string act,
+        string? whom = null,
+        string? text = null,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(act);
-        return SeqAsync(CommandKind.Do, room, new() { Act = act, Whom = whom, Text = text }, cancel);
+        return SeqAsync(
+            CommandKind.Do,
+            room,
+            new()
+            {
+                Act = act,
+                Whom = whom,
+                Text = text,
+            },
+            cancel
+        );
     }
 
     private async Task<long> SeqAsync(CommandKind kind, string room, CommandFields fields, CancellationToken cancel) =>

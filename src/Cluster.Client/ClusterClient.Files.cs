@@ -28,20 +28,39 @@ public sealed partial class ClusterClient
     /// <returns>The file, for <see cref="SayAsync(string, string, IReadOnlyCollection{RoomFile}, long, CancellationToken)"/>.</returns>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.FileTooLarge"/>; there is no such file then.</exception>
     /// <exception cref="ClusterClientException">No node could be reached for it (<see cref="ErrorCodes.Unreachable"/>).</exception>
-    public async Task<RoomFile> AttachAsync(string room, string name, Stream content, CancellationToken cancel = default)
+    public async Task<RoomFile> AttachAsync(
+        string room,
+        string name,
+        Stream content,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(content);
-        if (!content.CanSeek) throw new ArgumentException("The stream cannot seek, and a file is sent again where a node fails; copy it into a MemoryStream or a file first.", nameof(content));
+        if (!content.CanSeek)
+            throw new ArgumentException(
+                "The stream cannot seek, and a file is sent again where a node fails; copy it into a MemoryStream or a file first.",
+                nameof(content)
+            );
         var (begin, length) = (content.Position, content.Length - content.Position);
         await _files.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            using var answer = await FetchAsync(CommandKind.Attach, room, new() { Name = name, Bytes = length }, address =>
-            {
-                content.Position = begin;
-                return new HttpRequestMessage(HttpMethod.Post, address) { Content = new RestOfStream(content, length) };
-            }, cancel).ConfigureAwait(false);
+            using var answer = await FetchAsync(
+                    CommandKind.Attach,
+                    room,
+                    new() { Name = name, Bytes = length },
+                    address =>
+                    {
+                        content.Position = begin;
+                        return new HttpRequestMessage(HttpMethod.Post, address)
+                        {
+                            Content = new RestOfStream(content, length),
+                        };
+                    },
+                    cancel
+                )
+                .ConfigureAwait(false);
             return (await answer.Content.ReadFromJsonAsync(FileJson.Default.RoomFile, cancel).ConfigureAwait(false))!;
         }
         finally
@@ -60,11 +79,27 @@ public sealed partial class ClusterClient
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchFile"/>; nothing took effect, as a rule.</exception>
     /// <exception cref="ClientResetException">Whether it was said is unknown: look before saying it again.</exception>
     [OverloadResolutionPriority(-1)] // SayAsync(room, text, default) means what it always did.
-    public Task<long> SayAsync(string room, string text, IReadOnlyCollection<RoomFile> files, long reply = 0, CancellationToken cancel = default)
+    public Task<long> SayAsync(
+        string room,
+        string text,
+        IReadOnlyCollection<RoomFile> files,
+        long reply = 0,
+        CancellationToken cancel = default
+    )
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(files);
-        return SeqAsync(CommandKind.Say, room, new() { Text = text, Reply = reply > 0 ? reply : null, Files = files.Count > 0 ? [.. files.Select(f => f.Id)] : null }, cancel);
+        return SeqAsync(
+            CommandKind.Say,
+            room,
+            new()
+            {
+                Text = text,
+                Reply = reply > 0 ? reply : null,
+                Files = files.Count > 0 ? [.. files.Select(f => f.Id)] : null,
+            },
+            cancel
+        );
     }
 
     /// <summary>Downloads a file that is attached to a message.</summary>
@@ -79,14 +114,27 @@ public sealed partial class ClusterClient
     public async Task<Stream> OpenFileAsync(string room, string id, CancellationToken cancel = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(id);
-        var answer = await FetchAsync(CommandKind.File, room, new() { File = id }, address => new HttpRequestMessage(HttpMethod.Get, address), cancel).ConfigureAwait(false);
+        var answer = await FetchAsync(
+                CommandKind.File,
+                room,
+                new() { File = id },
+                address => new HttpRequestMessage(HttpMethod.Get, address),
+                cancel
+            )
+            .ConfigureAwait(false);
         return await answer.Content.ReadAsStreamAsync(cancel).ConfigureAwait(false); // Whoever disposes it ends the answer.
     }
 
     /// <summary>Asks for an address and sends a request there; again, to whichever node is connected to by then, where that node fails.</summary>
-    private async Task<HttpResponseMessage> FetchAsync(CommandKind kind, string room, CommandFields fields, Func<Uri, HttpRequestMessage> request, CancellationToken cancel)
+    private async Task<HttpResponseMessage> FetchAsync(
+        CommandKind kind,
+        string room,
+        CommandFields fields,
+        Func<Uri, HttpRequestMessage> request,
+        CancellationToken cancel
+    )
     {
-        for (var (tries, busy) = (1, 1); ;)
+        for (var (tries, busy) = (1, 1); ; )
         {
             var url = (string)(await RunAsync(kind, Named(room), fields, cancel).ConfigureAwait(false)).Found!;
             var address = new Uri(GatewayAddress.ForHttp(_driver.Ask(static s => s.Host)!, _path), url);
@@ -94,30 +142,50 @@ public sealed partial class ClusterClient
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, _stay.Moved.Token);
             try
             {
-                var answer = await (_http ?? s_http).SendAsync(request(address), HttpCompletionOption.ResponseHeadersRead, limit.Token).ConfigureAwait(false);
-                if (answer.IsSuccessStatusCode) return answer;
+                var answer = await (_http ?? s_http)
+                    .SendAsync(request(address), HttpCompletionOption.ResponseHeadersRead, limit.Token)
+                    .ConfigureAwait(false);
+                if (answer.IsSuccessStatusCode)
+                    return answer;
                 using (answer)
                 {
                     var refusal = await RefusalOfAsync(answer, cancel).ConfigureAwait(false);
                     failure = new CommandRefusedException(refusal.Code, refusal.Message);
-                    if (!refusal.Retry) throw failure;
+                    if (!refusal.Retry)
+                        throw failure;
                 }
             }
-            catch (Exception cause) when (cause is HttpRequestException or IOException || (cause is OperationCanceledException && !cancel.IsCancellationRequested))
+            catch (Exception cause)
+                when (cause is HttpRequestException or IOException
+                    || (cause is OperationCanceledException && !cancel.IsCancellationRequested)
+                )
             {
-                failure = new ClusterClientException(ErrorCodes.Unreachable, $"{address.Authority} broke off: {cause.Message}", cause);
+                failure = new ClusterClientException(
+                    ErrorCodes.Unreachable,
+                    $"{address.Authority} broke off: {cause.Message}",
+                    cause
+                );
             }
-            if (tries == FileTries || busy == BusyTries) throw failure;
-            await Task.Delay(TimeSpan.FromMilliseconds(FilePauseMs * (tries + Random.Shared.NextDouble())), _time, cancel).ConfigureAwait(false);
-            if (failure.Code == "Busy") busy++;
-            else tries++;
+            if (tries == FileTries || busy == BusyTries)
+                throw failure;
+            await Task.Delay(
+                    TimeSpan.FromMilliseconds(FilePauseMs * (tries + Random.Shared.NextDouble())),
+                    _time,
+                    cancel
+                )
+                .ConfigureAwait(false);
+            if (failure.Code == "Busy")
+                busy++;
+            else
+                tries++;
         }
     }
 
     /// <summary>The node that was connected to before may be frozen, and would never answer what it was asked over HTTP.</summary>
     private void Moved(string node)
     {
-        if (_stay.Node == node) return;
+        if (_stay.Node == node)
+            return;
         var former = _stay.Moved;
         _stay = (node, new CancellationTokenSource());
         former.Cancel();
@@ -127,12 +195,20 @@ public sealed partial class ClusterClient
     {
         try
         {
-            if (await answer.Content.ReadFromJsonAsync(FileJson.Default.FileRefusal, cancel).ConfigureAwait(false) is { Code: not null } refusal) return refusal;
+            if (
+                await answer.Content.ReadFromJsonAsync(FileJson.Default.FileRefusal, cancel).ConfigureAwait(false) is
+                { Code: not null } refusal
+            )
+                return refusal;
         }
         catch (JsonException)
         {
             // Not of a node, but of something before it.
         }
-        return new FileRefusal(((int)answer.StatusCode).ToString(System.Globalization.CultureInfo.InvariantCulture), $"{answer.RequestMessage?.RequestUri?.Authority} answered {(int)answer.StatusCode} {answer.ReasonPhrase}.", (int)answer.StatusCode >= 500);
+        return new FileRefusal(
+            ((int)answer.StatusCode).ToString(System.Globalization.CultureInfo.InvariantCulture),
+            $"{answer.RequestMessage?.RequestUri?.Authority} answered {(int)answer.StatusCode} {answer.ReasonPhrase}.",
+            (int)answer.StatusCode >= 500
+        );
     }
 }

@@ -10,7 +10,12 @@ public sealed partial class ClusterClient
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<HistoryPage> HistoryAsync(string room, long after, int limit, CancellationToken cancel = default) =>
-        FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { After = From(0, after), Limit = Limited(limit) }, cancel);
+        FindAsync<HistoryPage>(
+            CommandKind.History,
+            Named(room),
+            new() { After = From(0, after), Limit = Limited(limit) },
+            cancel
+        );
 
     /// <summary>Reads the newest items before a given one, in order and without moving any cursor.</summary>
     /// <param name="room">A room that the user is a member of.</param>
@@ -18,14 +23,38 @@ public sealed partial class ClusterClient
     /// <param name="limit">1 to 500.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
-    public Task<HistoryPage> HistoryBeforeAsync(string room, long before, int limit, CancellationToken cancel = default) =>
-        FindAsync<HistoryPage>(CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit) }, cancel);
+    public Task<HistoryPage> HistoryBeforeAsync(
+        string room,
+        long before,
+        int limit,
+        CancellationToken cancel = default
+    ) =>
+        FindAsync<HistoryPage>(
+            CommandKind.History,
+            Named(room),
+            new() { Before = From(0, before), Limit = Limited(limit) },
+            cancel
+        );
 
     /// <summary>Reads up to 100 of the newest messages before an item, without the other items. Servers before 0.3.0 return all items.</summary>
     /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
-    public Task<HistoryPage> MessagesBeforeAsync(string room, long before, int limit, CancellationToken cancel = default) =>
+    public Task<HistoryPage> MessagesBeforeAsync(
+        string room,
+        long before,
+        int limit,
+        CancellationToken cancel = default
+    ) =>
         FindAsync<HistoryPage>(
-            CommandKind.History, Named(room), new() { Before = From(0, before), Limit = Limited(limit), OnlyMessages = true }, cancel);
+            CommandKind.History,
+            Named(room),
+            new()
+            {
+                Before = From(0, before),
+                Limit = Limited(limit),
+                OnlyMessages = true,
+            },
+            cancel
+        );
 
     /// <summary>Searches messages by text and returns the newest first.</summary>
     /// <param name="text">1 to 100 characters, as in <see cref="MessageSearch.Text"/>.</param>
@@ -34,10 +63,26 @@ public sealed partial class ClusterClient
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
-    public Task<SearchPage> SearchAsync(string text, string? room = null, long before = 0, int limit = 20, CancellationToken cancel = default)
+    public Task<SearchPage> SearchAsync(
+        string text,
+        string? room = null,
+        long before = 0,
+        int limit = 20,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(text);
-        return FindAsync<SearchPage>(CommandKind.Search, room is null ? "" : Named(room), new() { Text = text, Before = before > 0 ? before : null, Limit = limit }, cancel);
+        return FindAsync<SearchPage>(
+            CommandKind.Search,
+            room is null ? "" : Named(room),
+            new()
+            {
+                Text = text,
+                Before = before > 0 ? before : null,
+                Limit = limit,
+            },
+            cancel
+        );
     }
 
     /// <summary>Searches messages with filters, or reads a thread. The newest come first.</summary>
@@ -63,7 +108,12 @@ public sealed partial class ClusterClient
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     public Task<SearchPage> MentionsAsync(long before = 0, int limit = 20, CancellationToken cancel = default) =>
-        FindAsync<SearchPage>(CommandKind.Mentions, "", new() { Before = before > 0 ? before : null, Limit = limit }, cancel);
+        FindAsync<SearchPage>(
+            CommandKind.Mentions,
+            "",
+            new() { Before = before > 0 ? before : null, Limit = limit },
+            cancel
+        );
 
     /// <summary>Lists the public rooms that the user may join.</summary>
     /// <param name="text">Looked for in name, title and topic; empty for all.</param>
@@ -71,8 +121,23 @@ public sealed partial class ClusterClient
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException"><see cref="ErrorCodes.NotAllowed"/> if the server does not list its rooms.</exception>
-    public Task<DirectoryPage> DirectoryAsync(string text = "", string? behind = null, int limit = 50, CancellationToken cancel = default) =>
-        FindAsync<DirectoryPage>(CommandKind.Directory, "", new() { Text = text, Behind = behind, Limit = limit }, cancel);
+    public Task<DirectoryPage> DirectoryAsync(
+        string text = "",
+        string? behind = null,
+        int limit = 50,
+        CancellationToken cancel = default
+    ) =>
+        FindAsync<DirectoryPage>(
+            CommandKind.Directory,
+            "",
+            new()
+            {
+                Text = text,
+                Behind = behind,
+                Limit = limit,
+            },
+            cancel
+        );
 
     /// <summary>Returns the users whom this user has blocked.</summary>
     /// <param name="cancel">Stops only the wait.</param>
@@ -81,8 +146,23 @@ public sealed partial class ClusterClient
 
     /// <summary>Returns the users who are invited to a room, sorted by name.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
-    public Task<IReadOnlyList<RoomMember>> InvitedAsync(string room, string? behind = null, int limit = ListMax, CancellationToken cancel = default) =>
-        FindAsync<IReadOnlyList<RoomMember>>(CommandKind.Members, Named(room), new() { Behind = behind, Limit = Limited(limit), Invited = true }, cancel);
+    public Task<IReadOnlyList<RoomMember>> InvitedAsync(
+        string room,
+        string? behind = null,
+        int limit = ListMax,
+        CancellationToken cancel = default
+    ) =>
+        FindAsync<IReadOnlyList<RoomMember>>(
+            CommandKind.Members,
+            Named(room),
+            new()
+            {
+                Behind = behind,
+                Limit = Limited(limit),
+                Invited = true,
+            },
+            cancel
+        );
 
     /// <summary>Reads the pinned messages of a room, the newest message first.</summary>
     /// <param name="room">A room that the user is a member of.</param>
@@ -98,14 +178,25 @@ public sealed partial class ClusterClient
     /// <param name="limit">1 to 500.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
-    public Task<IReadOnlyList<RoomMember>> MembersAsync(string room, string? behind = null, int limit = ListMax, CancellationToken cancel = default) =>
-        FindAsync<IReadOnlyList<RoomMember>>(CommandKind.Members, Named(room), new() { Behind = behind, Limit = Limited(limit) }, cancel);
+    public Task<IReadOnlyList<RoomMember>> MembersAsync(
+        string room,
+        string? behind = null,
+        int limit = ListMax,
+        CancellationToken cancel = default
+    ) =>
+        FindAsync<IReadOnlyList<RoomMember>>(
+            CommandKind.Members,
+            Named(room),
+            new() { Behind = behind, Limit = Limited(limit) },
+            cancel
+        );
 
     /// <summary>
     /// Returns the rooms that the user has joined or is invited to. <see cref="RoomsChanged"/> signals when to ask again.
     /// </summary>
     /// <param name="cancel">Stops only the wait.</param>
-    public async Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) => (await RoomsPageAsync(0, cancel).ConfigureAwait(false)).Rooms;
+    public async Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) =>
+        (await RoomsPageAsync(0, cancel).ConfigureAwait(false)).Rooms;
 
     /// <summary>Works like <see cref="RoomsAsync"/>, which returns the first 1,000, and says whether there are more.</summary>
     /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
@@ -117,34 +208,51 @@ public sealed partial class ClusterClient
     /// <param name="users">1 to 500 names.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>Those of them who are.</returns>
-    public Task<IReadOnlySet<string>> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
+    public Task<IReadOnlySet<string>> PresenceAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    )
     {
         return OnlineAsync(PresenceReportAsync(users, cancel));
 
-        static async Task<IReadOnlySet<string>> OnlineAsync(Task<PresenceReport> report) => (await report.ConfigureAwait(false)).Online;
+        static async Task<IReadOnlySet<string>> OnlineAsync(Task<PresenceReport> report) =>
+            (await report.ConfigureAwait(false)).Online;
     }
 
     /// <summary>Works like <see cref="PresenceAsync"/>, and also returns the names that no user has.</summary>
     /// <param name="users">1 to 500 names.</param>
     /// <param name="cancel">Stops only the wait.</param>
-    public Task<PresenceReport> PresenceReportAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
-        FindAsync<PresenceReport>(CommandKind.Presence, "", new() { Users = Limited(users) }, cancel);
+    public Task<PresenceReport> PresenceReportAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    ) => FindAsync<PresenceReport>(CommandKind.Presence, "", new() { Users = Limited(users) }, cancel);
 
     /// <summary>Returns the display names and avatars of users. Users of whom the server knows nothing are left out.</summary>
     /// <param name="users">1 to 500 user ids.</param>
     /// <param name="cancel">Stops only the wait.</param>
-    public Task<IReadOnlyList<UserDescription>> UsersAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
-        FindAsync<IReadOnlyList<UserDescription>>(CommandKind.Users, "", new() { Users = Limited(users) }, cancel);
+    public Task<IReadOnlyList<UserDescription>> UsersAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    ) => FindAsync<IReadOnlyList<UserDescription>>(CommandKind.Users, "", new() { Users = Limited(users) }, cancel);
 
     /// <summary>Searches the application's user directory.</summary>
     /// <param name="text">The search text; the directory decides what matches.</param>
     /// <param name="limit">1 to 50.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
-    public Task<IReadOnlyList<UserDescription>> SearchUsersAsync(string text, int limit = 20, CancellationToken cancel = default)
+    public Task<IReadOnlyList<UserDescription>> SearchUsersAsync(
+        string text,
+        int limit = 20,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(text);
-        return FindAsync<IReadOnlyList<UserDescription>>(CommandKind.Users, "", new() { Text = text, Limit = limit }, cancel);
+        return FindAsync<IReadOnlyList<UserDescription>>(
+            CommandKind.Users,
+            "",
+            new() { Text = text, Limit = limit },
+            cancel
+        );
     }
 
     /// <summary>Returns a chat room's title, topic, type, data and size.</summary>
@@ -166,7 +274,8 @@ public sealed partial class ClusterClient
     /// <param name="room">A room that the user is a member of.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotInRoom"/>.</exception>
-    public Task TypingAsync(string room, CancellationToken cancel = default) => RunAsync(CommandKind.Typing, Named(room), default, cancel);
+    public Task TypingAsync(string room, CancellationToken cancel = default) =>
+        RunAsync(CommandKind.Typing, Named(room), default, cancel);
 
     /// <summary>Limits <see cref="Typing"/> to one room, which spares the server work. Repeat it after a reconnect.</summary>
     /// <param name="room">The room on screen; null for none.</param>
@@ -195,11 +304,15 @@ public sealed partial class ClusterClient
     /// <param name="users">At most 1,000 names; none ends it.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.BadCommand"/>.</exception>
-    public Task WatchAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) => WatchUsersAsync(users, cancel);
+    public Task WatchAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
+        WatchUsersAsync(users, cancel);
 
     /// <summary>Works like <see cref="WatchAsync"/>, and returns the names that the application's user directory does not know.</summary>
     /// <inheritdoc cref="WatchAsync" path="/*[not(self::summary)]" />
-    public Task<IReadOnlyList<string>> WatchUsersAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
+    public Task<IReadOnlyList<string>> WatchUsersAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    )
     {
         ArgumentNullException.ThrowIfNull(users);
         return FindAsync<IReadOnlyList<string>>(CommandKind.Watch, "", new() { Users = users }, cancel);
@@ -218,5 +331,11 @@ public sealed partial class ClusterClient
     }
 
     private static int Limited(int limit) =>
-        limit is >= 1 and <= ListMax ? limit : throw new ArgumentOutOfRangeException(nameof(limit), limit, $"The limit is 1 to {ListMax}; ask several times.");
+        limit is >= 1 and <= ListMax
+            ? limit
+            : throw new ArgumentOutOfRangeException(
+                nameof(limit),
+                limit,
+                $"The limit is 1 to {ListMax}; ask several times."
+            );
 }

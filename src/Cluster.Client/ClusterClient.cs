@@ -33,7 +33,12 @@ public sealed partial class ClusterClient : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _driver = new ClientDriver(options, this);
-        (_givenUser, _commandTimeout, _time, _http) = (options.User ?? "", options.CommandTimeout, options.Time, options.Http);
+        (_givenUser, _commandTimeout, _time, _http) = (
+            options.User ?? "",
+            options.CommandTimeout,
+            options.Time,
+            options.Http
+        );
         _path = options.Path;
     }
 
@@ -139,19 +144,24 @@ public sealed partial class ClusterClient : IAsyncDisposable
 
     internal void Raise(RoomItems items)
     {
-        if (RoomAddress.KindOf(items.Room) == RoomKind.Conference) Conference(RoomAddress.NameOf(items.Room)).Raise(items);
-        else ItemsReceived?.Invoke(items);
+        if (RoomAddress.KindOf(items.Room) == RoomKind.Conference)
+            Conference(RoomAddress.NameOf(items.Room)).Raise(items);
+        else
+            ItemsReceived?.Invoke(items);
     }
 
     internal void Raise(RoomEnded room)
     {
-        if (RoomAddress.KindOf(room.Room) == RoomKind.Conference) Conference(RoomAddress.NameOf(room.Room)).Raise(room);
-        else RoomEnded?.Invoke(room);
+        if (RoomAddress.KindOf(room.Room) == RoomKind.Conference)
+            Conference(RoomAddress.NameOf(room.Room)).Raise(room);
+        else
+            RoomEnded?.Invoke(room);
     }
 
     internal void Raise(ConnectionChange change)
     {
-        if (change is ConnectionChange.Connected(var node, _)) Moved(node);
+        if (change is ConnectionChange.Connected(var node, _))
+            Moved(node);
         ConnectionChanged?.Invoke(change);
     }
 
@@ -173,7 +183,8 @@ public sealed partial class ClusterClient : IAsyncDisposable
 
     /// <summary>Returns the time until the new token expires; null if it does not.</summary>
     internal async Task<TimeSpan?> RenewAsync(string token, CancellationToken cancel) =>
-        (TimeSpan?)(await RunAsync(CommandKind.Renew, "", new() { AccessToken = token }, cancel).ConfigureAwait(false)).Found;
+        (TimeSpan?)
+            (await RunAsync(CommandKind.Renew, "", new() { AccessToken = token }, cancel).ConfigureAwait(false)).Found;
 
     /// <exception cref="ArgumentException">A text is none, or the command is longer than a frame may be.</exception>
     internal Task<Answer> RunAsync(CommandKind kind, string room, CommandFields fields, CancellationToken cancel) =>
@@ -190,14 +201,20 @@ public sealed partial class ClusterClient : IAsyncDisposable
         catch (TimeoutException)
         {
             command.Abandoned = true;
-            throw new TimeoutException($"No answer to '{command.Kind}' within the CommandTimeout of {_commandTimeout}; it may still take effect.");
+            throw new TimeoutException(
+                $"No answer to '{command.Kind}' within the CommandTimeout of {_commandTimeout}; it may still take effect."
+            );
         }
         catch (OperationCanceledException)
         {
             command.Abandoned = true;
             throw;
         }
-        return answer.Code is null ? answer
-            : throw new CommandRefusedException(answer.Code, answer.Message ?? "") { Starts = answer.Found as DateTimeOffset? };
+        return answer.Code is null
+            ? answer
+            : throw new CommandRefusedException(answer.Code, answer.Message ?? "")
+            {
+                Starts = answer.Found as DateTimeOffset?,
+            };
     }
 }

@@ -24,9 +24,7 @@ public sealed class CommandRefusedException : ClusterClientException
     /// <param name="code">One of <see cref="ErrorCodes"/>, or a newer one of the server's.</param>
     /// <param name="message">The server's words.</param>
     public CommandRefusedException(string code, string message)
-        : base(code, message)
-    {
-    }
+        : base(code, message) { }
 
     /// <inheritdoc cref="ClientConference.Starts" />
     internal DateTimeOffset? Starts { get; init; }
@@ -41,7 +39,5 @@ public sealed class ClientResetException : ClusterClientException
     /// <summary>Creates the exception.</summary>
     /// <param name="message">Which command it was.</param>
     public ClientResetException(string message)
-        : base(ErrorCodes.ClientReset, message)
-    {
-    }
+        : base(ErrorCodes.ClientReset, message) { }
 }

@@ -115,21 +115,37 @@ public sealed record ClusterClientOptions
         if (Hosts is null || Hosts.Count == 0)
             faults.Add("Hosts is empty; name at least one node, such as http://127.0.0.1:8080.");
         else
-            faults.AddRange(from host in Hosts
-                            where host is null || !host.IsAbsoluteUri || (host.Scheme != "http" && host.Scheme != "https")
-                            select $"Hosts contains '{host}'; give an absolute address such as http://127.0.0.1:8080.");
+            faults.AddRange(
+                from host in Hosts
+                where host is null || !host.IsAbsoluteUri || (host.Scheme != "http" && host.Scheme != "https")
+                select $"Hosts contains '{host}'; give an absolute address such as http://127.0.0.1:8080."
+            );
         if (Path is not ['/', ..] || Path.AsSpan().ContainsAny('?', '#'))
             faults.Add($"Path is '{Path}'; give one that starts with a slash and has no query, such as /ws.");
-        if (ConnectTimeout <= TimeSpan.Zero || ConnectTimeout > LongestWait) faults.Add($"ConnectTimeout is {ConnectTimeout}; give a time above zero, at most 1 day.");
-        if (SilenceLimit < TimeSpan.FromMilliseconds(30) || SilenceLimit > LongestWait) faults.Add($"SilenceLimit is {SilenceLimit}; give 30 ms to 1 day.");
-        if (UnansweredMax is < 1 or > 128) faults.Add($"UnansweredMax is {UnansweredMax}; give 1 to 128.");
-        if (WaitingMax < 1) faults.Add($"WaitingMax is {WaitingMax}; give at least 1.");
-        if ((CommandTimeout <= TimeSpan.Zero || CommandTimeout > LongestWait) && CommandTimeout != Timeout.InfiniteTimeSpan)
-            faults.Add($"CommandTimeout is {CommandTimeout}; give a time above zero, at most 1 day, or Timeout.InfiniteTimeSpan.");
-        if (ConnectRoundsMax < 1) faults.Add($"ConnectRoundsMax is {ConnectRoundsMax}; give at least 1.");
-        if (NewestMax is < 0 or > 500) faults.Add($"NewestMax is {NewestMax}; give 0 to 500, or null for all.");
-        if (FrameBytesMax < 1 << 16) faults.Add($"FrameBytesMax is {FrameBytesMax}; give at least 65536.");
-        if (HeldItemsMax < 1) faults.Add($"HeldItemsMax is {HeldItemsMax}; give at least 1.");
-        if (faults.Count > 0) throw new ArgumentException(string.Join(' ', faults));
+        if (ConnectTimeout <= TimeSpan.Zero || ConnectTimeout > LongestWait)
+            faults.Add($"ConnectTimeout is {ConnectTimeout}; give a time above zero, at most 1 day.");
+        if (SilenceLimit < TimeSpan.FromMilliseconds(30) || SilenceLimit > LongestWait)
+            faults.Add($"SilenceLimit is {SilenceLimit}; give 30 ms to 1 day.");
+        if (UnansweredMax is < 1 or > 128)
+            faults.Add($"UnansweredMax is {UnansweredMax}; give 1 to 128.");
+        if (WaitingMax < 1)
+            faults.Add($"WaitingMax is {WaitingMax}; give at least 1.");
+        if (
+            (CommandTimeout <= TimeSpan.Zero || CommandTimeout > LongestWait)
+            && CommandTimeout != Timeout.InfiniteTimeSpan
+        )
+            faults.Add(
+                $"CommandTimeout is {CommandTimeout}; give a time above zero, at most 1 day, or Timeout.InfiniteTimeSpan."
+            );
+        if (ConnectRoundsMax < 1)
+            faults.Add($"ConnectRoundsMax is {ConnectRoundsMax}; give at least 1.");
+        if (NewestMax is < 0 or > 500)
+            faults.Add($"NewestMax is {NewestMax}; give 0 to 500, or null for all.");
+        if (FrameBytesMax < 1 << 16)
+            faults.Add($"FrameBytesMax is {FrameBytesMax}; give at least 65536.");
+        if (HeldItemsMax < 1)
+            faults.Add($"HeldItemsMax is {HeldItemsMax}; give at least 1.");
+        if (faults.Count > 0)
+            throw new ArgumentException(string.Join(' ', faults));
     }
 }

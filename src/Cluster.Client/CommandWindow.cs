@@ -33,7 +33,8 @@ internal sealed class CommandWindow(int unansweredMax)
     {
         _serverMax = serverMax > 0 ? serverMax : int.MaxValue;
         (_isOpen, _quietTicks) = (true, 0);
-        foreach (var command in _unanswered) SendNow(command, effects);
+        foreach (var command in _unanswered)
+            SendNow(command, effects);
         Advance(effects);
     }
 
@@ -47,7 +48,9 @@ internal sealed class CommandWindow(int unansweredMax)
         Connection++;
         _lanes.Clear();
         _fills.Clear();
-        _unanswered.RemoveAll(c => c.Kind is CommandKind.Fill or CommandKind.Renew or CommandKind.Follow or CommandKind.Unfollow);
+        _unanswered.RemoveAll(c =>
+            c.Kind is CommandKind.Fill or CommandKind.Renew or CommandKind.Follow or CommandKind.Unfollow
+        );
     }
 
     /// <summary>Ends everything; returns the commands that will never be answered.</summary>
@@ -73,22 +76,30 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <summary>Whether one more command may wait: any number while answers come, so many while there is no connection. Those whose callers have stopped waiting make place.</summary>
     public bool HasPlace(int waitingMax)
     {
-        if (_isOpen) return true;
-        if (_waiting.Count >= waitingMax) _waiting = new Queue<PendingCommand>(_waiting.Where(c => !c.Abandoned));
+        if (_isOpen)
+            return true;
+        if (_waiting.Count >= waitingMax)
+            _waiting = new Queue<PendingCommand>(_waiting.Where(c => !c.Abandoned));
         return _waiting.Count < waitingMax;
     }
 
     /// <summary>A command goes out now, or waits for a welcome or for its place among the unanswered.</summary>
     public void Submit(PendingCommand command, List<ClientEffect> effects)
     {
-        if (command.Kind == CommandKind.Renew) _fills.Enqueue(command); // Like a fill, it goes first and ends with its connection.
-        else _waiting.Enqueue(command);
+        if (command.Kind == CommandKind.Renew)
+            _fills.Enqueue(command); // Like a fill, it goes first and ends with its connection.
+        else
+            _waiting.Enqueue(command);
         Advance(effects);
     }
 
     /// <summary>Asks for what follows in a room, before all that waits.</summary>
     public PendingCommand Fill(string room, long after) =>
-        First(CommandKind.Fill, room, ClientFrames.Body(CommandKind.Fill, room, new() { After = after, Limit = FillLimit }));
+        First(
+            CommandKind.Fill,
+            room,
+            ClientFrames.Body(CommandKind.Fill, room, new() { After = after, Limit = FillLimit })
+        );
 
     /// <summary>Queues one of the session's own commands before all that waits.</summary>
     public PendingCommand First(CommandKind kind, string room, byte[] body)
@@ -108,9 +119,12 @@ internal sealed class CommandWindow(int unansweredMax)
         while (low <= high)
         {
             var middle = (low + high) / 2;
-            if (_unanswered[middle].Id == id) return _unanswered[middle];
-            if (_unanswered[middle].Id < id) low = middle + 1;
-            else high = middle - 1;
+            if (_unanswered[middle].Id == id)
+                return _unanswered[middle];
+            if (_unanswered[middle].Id < id)
+                low = middle + 1;
+            else
+                high = middle - 1;
         }
         return null;
     }
@@ -119,9 +133,11 @@ internal sealed class CommandWindow(int unansweredMax)
     public void Settle(PendingCommand command)
     {
         _unanswered.Remove(command);
-        if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane)) return;
+        if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane))
+            return;
         lane.Refusals = 0;
-        if (!lane.Waiting) _lanes.Remove(command.Room);
+        if (!lane.Waiting)
+            _lanes.Remove(command.Room);
     }
 
     /// <summary>Refused for the moment: nothing is sent to the room until the pause is over, then this and all later ones. A read is retried alone.</summary>
@@ -132,7 +148,8 @@ internal sealed class CommandWindow(int unansweredMax)
             SetTimer(RetryPause.After(++command.Refusals, afterMs), command, effects);
             return;
         }
-        if (!_lanes.TryGetValue(command.Room, out var lane)) _lanes.Add(command.Room, lane = new RetryLane(command.Room));
+        if (!_lanes.TryGetValue(command.Room, out var lane))
+            _lanes.Add(command.Room, lane = new RetryLane(command.Room));
         if (lane.Waiting)
         {
             lane.ResendFrom = Math.Min(lane.ResendFrom, command.Id);
@@ -149,12 +166,14 @@ internal sealed class CommandWindow(int unansweredMax)
     {
         lane.Waiting = false;
         foreach (var command in _unanswered)
-            if (command.IsOrdered && command.Id >= lane.ResendFrom && command.Room == lane.Room) SendNow(command, effects);
+            if (command.IsOrdered && command.Id >= lane.ResendFrom && command.Room == lane.Room)
+                SendNow(command, effects);
     }
 
     public void Due(PendingCommand read, List<ClientEffect> effects)
     {
-        if (_unanswered.Contains(read)) SendNow(read, effects);
+        if (_unanswered.Contains(read))
+            SendNow(read, effects);
     }
 
     /// <summary>
@@ -163,14 +182,17 @@ internal sealed class CommandWindow(int unansweredMax)
     /// </summary>
     public bool Tick(List<ClientEffect> effects)
     {
-        if (_unanswered.Count == 0) return true;
+        if (_unanswered.Count == 0)
+            return true;
         _quietTicks++;
-        if (_quietTicks == PingAfterTicks) SendPing(effects);
+        if (_quietTicks == PingAfterTicks)
+            SendPing(effects);
         return _quietTicks < 2 * PingAfterTicks;
     }
 
     /// <summary>Sends a ping whose reply nobody awaits, also where the window is full.</summary>
-    public void SendPing(List<ClientEffect> effects) => effects.Add(new ClientEffect.Send(ClientFrames.Command(Ping, ++_lastId, prev: 0)));
+    public void SendPing(List<ClientEffect> effects) =>
+        effects.Add(new ClientEffect.Send(ClientFrames.Command(Ping, ++_lastId, prev: 0)));
 
     public bool IsOpening(string room) => _unanswered.Exists(c => c.OpensRoom && c.Room == room);
 
@@ -179,26 +201,37 @@ internal sealed class CommandWindow(int unansweredMax)
     /// <summary>Moves commands into the window of unanswered ones while there is a place, and sends them.</summary>
     public void Advance(List<ClientEffect> effects)
     {
-        while (_isOpen && _unanswered.Count < Math.Min(unansweredMax, _serverMax) && (_fills.TryDequeue(out var command) || _waiting.TryDequeue(out command)))
+        while (
+            _isOpen
+            && _unanswered.Count < Math.Min(unansweredMax, _serverMax)
+            && (_fills.TryDequeue(out var command) || _waiting.TryDequeue(out command))
+        )
         {
-            if (command.Abandoned) continue;
+            if (command.Abandoned)
+                continue;
             command.Id = ++_lastId;
             _unanswered.Add(command);
-            if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.Waiting) SendNow(command, effects);
+            if (!command.IsOrdered || !_lanes.TryGetValue(command.Room, out var lane) || !lane.Waiting)
+                SendNow(command, effects);
         }
     }
 
     private void SendNow(PendingCommand command, List<ClientEffect> effects)
     {
         command.Sent = true;
-        effects.Add(new ClientEffect.Send(ClientFrames.Command(command.Body, command.Id, command.IsOrdered ? PrevOf(command) : 0)));
+        effects.Add(
+            new ClientEffect.Send(
+                ClientFrames.Command(command.Body, command.Id, command.IsOrdered ? PrevOf(command) : 0)
+            )
+        );
     }
 
     /// <summary>The newest id before this one that is unanswered and acts on the same room; 0 if there is none.</summary>
     private long PrevOf(PendingCommand command)
     {
         for (var i = _unanswered.Count - 1; i >= 0; i--)
-            if (_unanswered[i] is { IsOrdered: true } other && other.Id < command.Id && other.Room == command.Room) return other.Id;
+            if (_unanswered[i] is { IsOrdered: true } other && other.Id < command.Id && other.Room == command.Room)
+                return other.Id;
         return 0;
     }
 }

@@ -12,7 +12,9 @@ internal sealed class ComparableJson : IEquatable<ComparableJson>
 
     /// <summary>Null for no value and for JSON's null. The result outlives the value's document.</summary>
     public static ComparableJson? Of(JsonElement? value) =>
-        value is { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given ? new ComparableJson(given.Clone()) : null;
+        value is { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given
+            ? new ComparableJson(given.Clone())
+            : null;
 
     public bool Equals(ComparableJson? other) => other is not null && Compact().SequenceEqual(other.Compact());
 
@@ -28,7 +30,8 @@ internal sealed class ComparableJson : IEquatable<ComparableJson>
     private ReadOnlySpan<byte> Compact()
     {
         var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer)) Value.WriteTo(json);
+        using (var json = new Utf8JsonWriter(buffer))
+            Value.WriteTo(json);
         return buffer.WrittenSpan;
     }
 }

@@ -3,9 +3,7 @@ namespace ActorCluster.Client;
 /// <summary>What happened to the connection, told in order by <see cref="ClusterClient.ConnectionChanged"/>.</summary>
 public abstract record ConnectionChange
 {
-    private ConnectionChange()
-    {
-    }
+    private ConnectionChange() { }
 
     /// <summary>A node welcomed the client; commands flow.</summary>
     /// <param name="Node">The node's name.</param>

@@ -23,11 +23,16 @@ public sealed record ListedRoom(string Room, string Title, string Topic, int Mem
             var room = new ListedRoom("", "", "", 0);
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (Is(ref json, "room"u8)) room = room with { Room = json.GetString() ?? "" };
-                else if (Is(ref json, "title"u8)) room = room with { Title = json.GetString() ?? "" };
-                else if (Is(ref json, "topic"u8)) room = room with { Topic = json.GetString() ?? "" };
-                else if (Is(ref json, "members"u8)) room = room with { Members = json.GetInt32() };
-                else json.Skip();
+                if (Is(ref json, "room"u8))
+                    room = room with { Room = json.GetString() ?? "" };
+                else if (Is(ref json, "title"u8))
+                    room = room with { Title = json.GetString() ?? "" };
+                else if (Is(ref json, "topic"u8))
+                    room = room with { Topic = json.GetString() ?? "" };
+                else if (Is(ref json, "members"u8))
+                    room = room with { Members = json.GetInt32() };
+                else
+                    json.Skip();
             }
             rooms.Add(room);
         }

@@ -2,8 +2,12 @@ namespace ActorCluster.Client;
 
 /// <summary>One call of <see cref="ClientEntity.FollowAsync"/>. As with a command, the driver completes it, and the session does not.</summary>
 internal sealed class FollowedEntity(
-    CommandFields address, long after, Action<EntityEvent> onEvent, Action<long>? onRewound, CancellationToken cancel)
-    : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
+    CommandFields address,
+    long after,
+    Action<EntityEvent> onEvent,
+    Action<long>? onRewound,
+    CancellationToken cancel
+) : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
 {
     /// <summary>The last sequence number that was delivered, and the time of that event or 0.</summary>
     public (long After, long At) Cursor { get; set; } = (after, 0);
@@ -15,16 +19,19 @@ internal sealed class FollowedEntity(
     public bool IsOpen { get; set; }
 
     /// <exception cref="ArgumentException">The address holds half of a surrogate pair.</exception>
-    public byte[] Body() => ClientFrames.Body(CommandKind.Follow, "", address with { After = Cursor.After, At = Cursor.At });
+    public byte[] Body() =>
+        ClientFrames.Body(CommandKind.Follow, "", address with { After = Cursor.After, At = Cursor.At });
 
     public void Deliver(EntityEvent happened)
     {
-        if (!cancel.IsCancellationRequested) onEvent(happened);
+        if (!cancel.IsCancellationRequested)
+            onEvent(happened);
     }
 
     public void Rewind(long to)
     {
-        if (!cancel.IsCancellationRequested) onRewound?.Invoke(to);
+        if (!cancel.IsCancellationRequested)
+            onRewound?.Invoke(to);
     }
 }
 
@@ -36,14 +43,16 @@ internal sealed class EntityStreams(CommandWindow commands)
     public void Follow(FollowedEntity stream, List<ClientEffect> effects)
     {
         _streams.Add(stream);
-        if (commands.IsOpen) Ask(stream);
+        if (commands.IsOpen)
+            Ask(stream);
         commands.Advance(effects);
     }
 
     /// <summary>A stream that is still opening is ended when its answer comes.</summary>
     public void Unfollow(FollowedEntity stream, List<ClientEffect> effects)
     {
-        if (!_streams.Remove(stream) || !stream.IsOpen || !commands.IsOpen) return;
+        if (!_streams.Remove(stream) || !stream.IsOpen || !commands.IsOpen)
+            return;
         AskToEnd(stream.Command!.Id);
         commands.Advance(effects);
     }
@@ -68,15 +77,18 @@ internal sealed class EntityStreams(CommandWindow commands)
         }
 
         var after = ok.After ?? 0;
-        if (after < stream.Cursor.After) effects.Add(new ClientEffect.RewindEntity(stream, after));
+        if (after < stream.Cursor.After)
+            effects.Add(new ClientEffect.RewindEntity(stream, after));
         stream.IsOpen = true;
         stream.Cursor = (after, ok.AtUnixMs);
     }
 
     public void Event(ServerFrame frame, List<ClientEffect> effects)
     {
-        if (Find(frame.Id) is not { } stream) return;
-        if (frame.Seq <= stream.Cursor.After) effects.Add(new ClientEffect.RewindEntity(stream, frame.Seq - 1));
+        if (Find(frame.Id) is not { } stream)
+            return;
+        if (frame.Seq <= stream.Cursor.After)
+            effects.Add(new ClientEffect.RewindEntity(stream, frame.Seq - 1));
         stream.Cursor = (frame.Seq, frame.AtUnixMs);
         effects.Add(new ClientEffect.DeliverEvent(stream, frame.ToEntityEvent()));
     }
@@ -84,7 +96,8 @@ internal sealed class EntityStreams(CommandWindow commands)
     /// <summary>The server has rejected a <c>follow</c> for good, or has ended its stream.</summary>
     public void Ended(ServerFrame frame, List<ClientEffect> effects)
     {
-        if (Find(frame.Id) is not { } stream) return;
+        if (Find(frame.Id) is not { } stream)
+            return;
         if (frame.Retry)
         {
             Ask(stream);

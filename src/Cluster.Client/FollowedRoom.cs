@@ -38,7 +38,8 @@ internal sealed class FollowedRoom(string name, int heldMax)
     /// <summary>The stream begins behind <paramref name="seq"/>, or goes on where it is.</summary>
     public void Follow(long seq)
     {
-        if (!Following) Cursor = Math.Max(Cursor, seq);
+        if (!Following)
+            Cursor = Math.Max(Cursor, seq);
         Following = true;
     }
 
@@ -61,13 +62,15 @@ internal sealed class FollowedRoom(string name, int heldMax)
     public void Saw(IReadOnlyList<RoomItem> items)
     {
         for (var i = items.Count - 1; i >= 0 && items[i].Seq >= Cursor; i--)
-            if (items[i].Seq == Cursor) _seen = (Cursor, items[i].At.ToUnixTimeMilliseconds());
+            if (items[i].Seq == Cursor)
+                _seen = (Cursor, items[i].At.ToUnixTimeMilliseconds());
     }
 
     /// <summary>The server has told the time of an item that it does not send.</summary>
     public void Told(long seq, long atUnixMs)
     {
-        if (seq == Cursor && atUnixMs > 0) _seen = (seq, atUnixMs);
+        if (seq == Cursor && atUnixMs > 0)
+            _seen = (seq, atUnixMs);
     }
 
     /// <summary>The user has left; the cursor stays for a join that is on its way already.</summary>
@@ -86,9 +89,11 @@ internal sealed class FollowedRoom(string name, int heldMax)
     /// <summary>Takes items of the stream; returns those to deliver now, empty if there are none.</summary>
     public IReadOnlyList<RoomItem> Take(IReadOnlyList<RoomItem> items)
     {
-        if (items.Count == 0) return [];
+        if (items.Count == 0)
+            return [];
         Head = Math.Max(Head, items[^1].Seq);
-        if (!Following) return [];
+        if (!Following)
+            return [];
         if (_held.Count == 0 && ContinuesTheStream(items))
         {
             Cursor = items[^1].Seq;
@@ -96,7 +101,8 @@ internal sealed class FollowedRoom(string name, int heldMax)
         }
         var ready = new List<RoomItem>();
         foreach (var item in items)
-            if (!TryAppend(item, ready) && item.Seq > Cursor && _held.Count < heldMax) _held.Enqueue(item, item.Seq);
+            if (!TryAppend(item, ready) && item.Seq > Cursor && _held.Count < heldMax)
+                _held.Enqueue(item, item.Seq);
         Release(ready);
         return ready;
     }
@@ -110,14 +116,17 @@ internal sealed class FollowedRoom(string name, int heldMax)
         var ready = new List<RoomItem>();
         foreach (var item in items)
         {
-            if (TryAppend(item, ready) || item.Seq <= Cursor) continue;
-            if (head < Head) return null;
+            if (TryAppend(item, ready) || item.Seq <= Cursor)
+                continue;
+            if (head < Head)
+                return null;
             Cursor = item.Seq;
             ready.Add(item);
         }
         if (items.Count == 0 && HasGap)
         {
-            if (head < Head) return null;
+            if (head < Head)
+                return null;
             Cursor = _held.TryPeek(out var first, out _) ? Math.Max(Cursor, first.From - 1) : Head;
         }
         Release(ready);
@@ -129,7 +138,8 @@ internal sealed class FollowedRoom(string name, int heldMax)
         var last = Cursor;
         foreach (var item in items)
         {
-            if (item.From != last + 1) return false;
+            if (item.From != last + 1)
+                return false;
             last = item.Seq;
         }
         return true;
@@ -137,7 +147,8 @@ internal sealed class FollowedRoom(string name, int heldMax)
 
     private bool TryAppend(RoomItem item, List<RoomItem> ready)
     {
-        if (item.Seq <= Cursor || item.From > Cursor + 1) return false;
+        if (item.Seq <= Cursor || item.From > Cursor + 1)
+            return false;
         ready.Add(item with { From = Cursor + 1 }); // A digest may begin before the cursor.
         Cursor = item.Seq;
         return true;

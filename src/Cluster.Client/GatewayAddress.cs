@@ -9,7 +9,10 @@ internal static class GatewayAddress
 
     public static Uri ForSocket(Uri host, ClusterClientOptions options)
     {
-        var parameters = QueryOf(host, options.Hosts).TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries).ToList();
+        var parameters = QueryOf(host, options.Hosts)
+            .TrimStart('?')
+            .Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .ToList();
         if (options.User is { } user)
         {
             parameters.RemoveAll(parameter => parameter.StartsWith("user=", StringComparison.Ordinal));
@@ -21,7 +24,8 @@ internal static class GatewayAddress
     }
 
     /// <summary>A given host keeps its query. A host that the server named without one gets the first query that was given.</summary>
-    private static string QueryOf(Uri host, IReadOnlyList<Uri> given) => host.Query.Length > 0 || given.Contains(host)
-        ? host.Query
-        : given.FirstOrDefault(other => other.Query.Length > 0)?.Query ?? "";
+    private static string QueryOf(Uri host, IReadOnlyList<Uri> given) =>
+        host.Query.Length > 0 || given.Contains(host)
+            ? host.Query
+            : given.FirstOrDefault(other => other.Query.Length > 0)?.Query ?? "";
 }

@@ -16,7 +16,11 @@ public static class GuestPass
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(link);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
-        var encoded = Convert.ToBase64String(Encoding.UTF8.GetBytes(name)).TrimEnd('=').Replace('+', '-').Replace('/', '_');
+        var encoded = Convert
+            .ToBase64String(Encoding.UTF8.GetBytes(name))
+            .TrimEnd('=')
+            .Replace('+', '-')
+            .Replace('/', '_');
         var pass = $"{link.Trim()}.{Convert.ToHexString(RandomNumberGenerator.GetBytes(16))}.{encoded}";
         return _ => new(pass);
     }

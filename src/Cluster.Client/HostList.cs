@@ -31,7 +31,11 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
         var isNewRound = _tried > 0 && _tried % _hosts.Count == 0;
         var half = isNewRound ? Doubled(FirstPause, Rounds - 1, LongestPause) / 2 : TimeSpan.Zero;
         var silentRounds = Math.Max(0, _tried - _answered) / _hosts.Count;
-        var limit = Doubled(connectTimeout, silentRounds, connectTimeout > LongestLimit ? connectTimeout : LongestLimit);
+        var limit = Doubled(
+            connectTimeout,
+            silentRounds,
+            connectTimeout > LongestLimit ? connectTimeout : LongestLimit
+        );
         Current = _hosts[_next];
         _tried++;
         _next = (_next + 1) % _hosts.Count;
@@ -57,8 +61,10 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
     /// </summary>
     public void Replace(IReadOnlyList<Uri> hosts)
     {
-        if (hosts.Count == 0) return; // A node that knows no other is no reason to forget the rest.
-        if (given.All(IsSafe)) hosts = [.. hosts.Where(IsSafe)]; // What was told over HTTPS is not carried on in the clear.
+        if (hosts.Count == 0)
+            return; // A node that knows no other is no reason to forget the rest.
+        if (given.All(IsSafe))
+            hosts = [.. hosts.Where(IsSafe)]; // What was told over HTTPS is not carried on in the clear.
         var tried = Math.Min(_tried, 1);
         _hosts = Distinct([.. hosts.Select(AsGiven), .. given]);
         _next = (IndexOf(Current) + 1) % _hosts.Count; // Not in the list, as behind a load balancer: -1 + 1 is its first.
@@ -72,17 +78,18 @@ internal sealed class HostList(IReadOnlyList<Uri> given, TimeSpan connectTimeout
         return doubled < most ? doubled : most;
     }
 
-    private static List<Uri> Distinct(IEnumerable<Uri> hosts) => [.. hosts.DistinctBy(Key, StringComparer.OrdinalIgnoreCase)];
+    private static List<Uri> Distinct(IEnumerable<Uri> hosts) =>
+        [.. hosts.DistinctBy(Key, StringComparer.OrdinalIgnoreCase)];
 
     private static bool IsSafe(Uri host) => host.Scheme == Uri.UriSchemeHttps;
 
     private static string Key(Uri host) => host.GetLeftPart(UriPartial.Path).TrimEnd('/'); // Nodes behind one proxy differ by their paths.
 
-    private Uri AsGiven(Uri host) => given.FirstOrDefault(g => IsSame(g, host))
-        ?? given.FirstOrDefault(g => IsSame(new Uri(g, "/"), host))
-        ?? host;
+    private Uri AsGiven(Uri host) =>
+        given.FirstOrDefault(g => IsSame(g, host)) ?? given.FirstOrDefault(g => IsSame(new Uri(g, "/"), host)) ?? host;
 
-    private static bool IsSame(Uri one, Uri other) => string.Equals(Key(one), Key(other), StringComparison.OrdinalIgnoreCase);
+    private static bool IsSame(Uri one, Uri other) =>
+        string.Equals(Key(one), Key(other), StringComparison.OrdinalIgnoreCase);
 
     private int IndexOf(Uri? host) => host is null ? -1 : _hosts.FindIndex(h => IsSame(h, host));
 }

@@ -88,5 +88,9 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     public bool OpensRoom => Kind is CommandKind.Create or CommandKind.Join;
 
     /// <summary>Its caller has stopped waiting: not worth a first sending any more.</summary>
-    public bool Abandoned { get => _abandoned; set => _abandoned = value; }
+    public bool Abandoned
+    {
+        get => _abandoned;
+        set => _abandoned = value;
+    }
 }

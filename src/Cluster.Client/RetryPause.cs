@@ -9,6 +9,8 @@ internal static class RetryPause
 
     /// <param name="refusals">How often it was refused in a row, from 1.</param>
     /// <param name="askedMs">The server's afterMs, or below 0 if it gave none. At least 1 ms, so that no timer fires inside the call that sets it.</param>
-    public static TimeSpan After(int refusals, int askedMs) => TimeSpan.FromMilliseconds(
-        askedMs >= 0 ? Math.Clamp(askedMs, 1, AskedMaxMs) : Math.Min(MaxMs, FirstMs << Math.Min(refusals - 1, 10)));
+    public static TimeSpan After(int refusals, int askedMs) =>
+        TimeSpan.FromMilliseconds(
+            askedMs >= 0 ? Math.Clamp(askedMs, 1, AskedMaxMs) : Math.Min(MaxMs, FirstMs << Math.Min(refusals - 1, 10))
+        );
 }

@@ -56,14 +56,16 @@ public static class RoomAddress
     /// <param name="room">As the client tells it.</param>
     public static string NameOf(string room) => KindOf(room) == RoomKind.Public ? room : room[1..];
 
-    internal static void Write(Utf8JsonWriter json, string room) => ClientFrames.WriteText(json, FieldOf(KindOf(room)), NameOf(room));
+    internal static void Write(Utf8JsonWriter json, string room) =>
+        ClientFrames.WriteText(json, FieldOf(KindOf(room)), NameOf(room));
 
     /// <summary>The room, if the reader stands on a field that names one; it is read then.</summary>
     internal static string? TryRead(ref Utf8JsonReader json)
     {
         for (var kind = RoomKind.Public; kind <= RoomKind.Conference; kind++)
         {
-            if (!json.ValueTextEquals(FieldOf(kind))) continue;
+            if (!json.ValueTextEquals(FieldOf(kind)))
+                continue;
             json.Read();
             var name = StringPool.Get(ref json);
             return kind == RoomKind.Public || name.Length == 0 ? name : Of(kind, name);
@@ -71,13 +73,14 @@ public static class RoomAddress
         return null;
     }
 
-    private static ReadOnlySpan<byte> FieldOf(RoomKind kind) => kind switch
-    {
-        RoomKind.Private => "private"u8,
-        RoomKind.Direct => "direct"u8,
-        RoomKind.Conference => "conference"u8,
-        _ => "room"u8,
-    };
+    private static ReadOnlySpan<byte> FieldOf(RoomKind kind) =>
+        kind switch
+        {
+            RoomKind.Private => "private"u8,
+            RoomKind.Direct => "direct"u8,
+            RoomKind.Conference => "conference"u8,
+            _ => "room"u8,
+        };
 
     private static string Of(RoomKind kind, string name)
     {

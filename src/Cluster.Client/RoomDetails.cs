@@ -17,7 +17,11 @@ public sealed record RoomDetails
     public string Type { get; init; } = "";
 
     /// <summary>The application's JSON value; null for none. Records compare it by its compact JSON text.</summary>
-    public JsonElement? Data { get => _data?.Value; init => _data = ComparableJson.Of(value); }
+    public JsonElement? Data
+    {
+        get => _data?.Value;
+        init => _data = ComparableJson.Of(value);
+    }
 
     /// <summary>The number of members.</summary>
     public int Members { get; init; }

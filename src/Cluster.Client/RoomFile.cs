@@ -24,9 +24,14 @@ internal sealed partial class FileJson : JsonSerializerContext;
 /// <summary>Sends the rest of a stream and leaves it open, so that it can be sent again.</summary>
 internal sealed class RestOfStream(Stream stream, long length) : HttpContent
 {
-    protected override Task SerializeToStreamAsync(Stream target, TransportContext? context) => stream.CopyToAsync(target);
+    protected override Task SerializeToStreamAsync(Stream target, TransportContext? context) =>
+        stream.CopyToAsync(target);
 
-    protected override Task SerializeToStreamAsync(Stream target, TransportContext? context, CancellationToken cancel) => stream.CopyToAsync(target, cancel);
+    protected override Task SerializeToStreamAsync(
+        Stream target,
+        TransportContext? context,
+        CancellationToken cancel
+    ) => stream.CopyToAsync(target, cancel);
 
     protected override bool TryComputeLength(out long known)
     {

@@ -73,9 +73,19 @@ public enum RoomItemKind
 /// <param name="LeftCount">Digests: how many left.</param>
 /// <param name="Members">Digests: how many members the room has after it.</param>
 public readonly record struct RoomItem(
-    long From, long Seq, RoomItemKind Kind, string User, string Text, DateTimeOffset At, int JoinedCount = 0, int LeftCount = 0, int Members = 0)
+    long From,
+    long Seq,
+    RoomItemKind Kind,
+    string User,
+    string Text,
+    DateTimeOffset At,
+    int JoinedCount = 0,
+    int LeftCount = 0,
+    int Members = 0
+)
 {
-    private static readonly IReadOnlyDictionary<string, IReadOnlyList<string>> NoReactions = new Dictionary<string, IReadOnlyList<string>>();
+    private static readonly IReadOnlyDictionary<string, IReadOnlyList<string>> NoReactions =
+        new Dictionary<string, IReadOnlyList<string>>();
 
     private readonly ComparableJson? _data;
 
@@ -95,10 +105,18 @@ public readonly record struct RoomItem(
     public bool IsDeleted { get; init; }
 
     /// <summary>Messages: who reacted, by emoji. What comes later is told by items of its own.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>> Reactions { get => field ?? NoReactions; init; }
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> Reactions
+    {
+        get => field ?? NoReactions;
+        init;
+    }
 
     /// <summary>Messages: what it carries; <see cref="ClusterClient.OpenFileAsync"/> gets them.</summary>
-    public IReadOnlyList<RoomFile> Files { get => field ?? []; init; }
+    public IReadOnlyList<RoomFile> Files
+    {
+        get => field ?? [];
+        init;
+    }
 
     /// <summary>Edited, deleted, reacted: the sequence of the message that is meant; 0 in all others.</summary>
     public long Of { get; init; }
@@ -110,13 +128,21 @@ public readonly record struct RoomItem(
     public bool IsTakenBack { get; init; }
 
     /// <summary>Message, Created and Data: the application's type of the message or room; empty for none.</summary>
-    public string Type { get => field ?? ""; init => field = value is "" ? null : value; }
+    public string Type
+    {
+        get => field ?? "";
+        init => field = value is "" ? null : value;
+    }
 
     /// <summary>
     /// Message, Created and Data: the application's JSON value; null for none. Edited: the message's new data; null if it is
     /// unchanged. Items compare it by its compact JSON text.
     /// </summary>
-    public JsonElement? Data { get => _data?.Value; init => _data = ComparableJson.Of(value); }
+    public JsonElement? Data
+    {
+        get => _data?.Value;
+        init => _data = ComparableJson.Of(value);
+    }
 
     /// <summary>Messages: the server posted it, and <see cref="User"/> is empty.</summary>
     public bool IsSystem { get; init; }
@@ -165,13 +191,21 @@ public readonly record struct Joined(long Seq, int Members)
     private readonly long? _after;
 
     /// <summary>The room's newest sequence when it was answered.</summary>
-    public long Head { get => _head ?? Seq; init => _head = value == Seq ? null : value; }
+    public long Head
+    {
+        get => _head ?? Seq;
+        init => _head = value == Seq ? null : value;
+    }
 
     /// <summary>
     /// The sequence number after which the stream begins. It equals <see cref="Seq"/>, except after
     /// <see cref="ClusterClient.JoinNewestAsync"/>.
     /// </summary>
-    public long After { get => _after ?? Seq; init => _after = value == Seq ? null : value; }
+    public long After
+    {
+        get => _after ?? Seq;
+        init => _after = value == Seq ? null : value;
+    }
 }
 
 /// <summary>The answer to <see cref="ClusterClient.HistoryAsync"/>.</summary>

@@ -87,39 +87,52 @@ internal sealed class ServerFrame
     public TimeSpan? ExpiresIn { get; private set; }
 
     /// <summary>What a command of that kind gave, where that is more than a sequence; else null.</summary>
-    public object? FoundBy(CommandKind kind) => kind switch
-    {
-        CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
-        CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
-        CommandKind.Search or CommandKind.Pinned or CommandKind.Mentions => new SearchPage(_found ?? [], Before) { IsPartial = _isPartial },
-        CommandKind.Directory => new DirectoryPage(_listed ?? [], _behind),
-        CommandKind.Blocked => _blocked ?? [],
-        CommandKind.Members => _people ?? [],
-        CommandKind.Attach or CommandKind.File => Url,
-        CommandKind.Rooms => new OwnRoomsPage(_rooms ?? [], After ?? 0),
-        CommandKind.Presence => new PresenceReport(_online ?? [], _unknown ?? []),
-        CommandKind.Watch => _unknown ?? [],
-        CommandKind.Users => _profiles ?? [],
-        CommandKind.Info => new RoomDetails
+    public object? FoundBy(CommandKind kind) =>
+        kind switch
         {
-            Title = _title,
-            Topic = _topic,
-            Type = _type,
-            Data = _data,
-            Members = Members,
+            CommandKind.Join => new Joined(Seq, Members) { Head = Head > 0 ? Head : Seq, After = After ?? Seq },
+            CommandKind.History => new HistoryPage(TakeItems(), Head, Stale) { Begins = Begins },
+            CommandKind.Search or CommandKind.Pinned or CommandKind.Mentions => new SearchPage(_found ?? [], Before)
+            {
+                IsPartial = _isPartial,
+            },
+            CommandKind.Directory => new DirectoryPage(_listed ?? [], _behind),
+            CommandKind.Blocked => _blocked ?? [],
+            CommandKind.Members => _people ?? [],
+            CommandKind.Attach or CommandKind.File => Url,
+            CommandKind.Rooms => new OwnRoomsPage(_rooms ?? [], After ?? 0),
+            CommandKind.Presence => new PresenceReport(_online ?? [], _unknown ?? []),
+            CommandKind.Watch => _unknown ?? [],
+            CommandKind.Users => _profiles ?? [],
+            CommandKind.Info => new RoomDetails
+            {
+                Title = _title,
+                Topic = _topic,
+                Type = _type,
+                Data = _data,
+                Members = Members,
+                Head = Head,
+                IsAdmin = _isAdmin,
+            },
+            CommandKind.GuestLink => Token,
+            CommandKind.Renew => ExpiresIn,
+            CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
+            CommandKind.EntityState => new EntityState(_data ?? default, Seq),
+            _ => null,
+        };
+
+    public EntityEvent ToEntityEvent() =>
+        new(Seq, RoomItemReader.TimeOf(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
+
+    public ReadPosition ToReadPosition() =>
+        new()
+        {
+            Room = Room,
+            Read = _read,
             Head = Head,
-            IsAdmin = _isAdmin,
-        },
-        CommandKind.GuestLink => Token,
-        CommandKind.Renew => ExpiresIn,
-        CommandKind.State => (_state ?? new ConferenceState()) with { Seq = Head },
-        CommandKind.EntityState => new EntityState(_data ?? default, Seq),
-        _ => null,
-    };
-
-    public EntityEvent ToEntityEvent() => new(Seq, RoomItemReader.TimeOf(AtUnixMs), User.Length > 0 ? User : null, _name, _data ?? default);
-
-    public ReadPosition ToReadPosition() => new() { Room = Room, Read = _read, Head = Head, Unread = _unread, Mentions = _mentions };
+            Unread = _unread,
+            Mentions = _mentions,
+        };
 
     /// <summary>How people are; the next frame gets a list of its own.</summary>
     public IReadOnlyList<PersonStatus> TakeStatuses()
@@ -144,8 +157,10 @@ internal sealed class ServerFrame
         var json = new Utf8JsonReader(utf8, s_reading);
         try
         {
-            if (!json.Read() || json.TokenType != JsonTokenType.StartObject) throw new JsonException("A frame is no JSON object.");
-            while (json.Read() && json.TokenType == JsonTokenType.PropertyName) ReadField(ref json);
+            if (!json.Read() || json.TokenType != JsonTokenType.StartObject)
+                throw new JsonException("A frame is no JSON object.");
+            while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
+                ReadField(ref json);
         }
         catch (Exception e) when (e is InvalidOperationException or FormatException)
         {
@@ -183,63 +198,117 @@ internal sealed class ServerFrame
 
     private void ReadField(ref Utf8JsonReader json)
     {
-        if (Is(ref json, "op"u8)) Op = StringPool.Get(ref json);
-        else if (Is(ref json, "id"u8)) Id = json.GetInt64();
-        else if (Is(ref json, "seq"u8)) Seq = json.GetInt64();
-        else if (RoomAddress.TryRead(ref json) is { } room) Room = room;
-        else if (Is(ref json, "items"u8)) RoomItemReader.Read(ref json, _items);
-        else if (Is(ref json, "of"u8)) Of = json.GetInt64();
-        else if (Is(ref json, "text"u8)) Text = json.GetString() ?? "";
-        else if (Is(ref json, "replace"u8)) Replaces = json.GetBoolean();
-        else if (Is(ref json, "members"u8)) ReadMembers(ref json);
-        else if (Is(ref json, "head"u8)) Head = json.GetInt64();
-        else if (Is(ref json, "after"u8)) After = json.GetInt64();
-        else if (Is(ref json, "at"u8)) AtUnixMs = json.GetInt64();
-        else if (Is(ref json, "begins"u8)) Begins = json.GetInt64();
-        else if (Is(ref json, "before"u8)) Before = json.GetInt64();
-        else if (Is(ref json, "found"u8)) ReadFound(ref json);
-        else if (Is(ref json, "user"u8)) User = StringPool.Get(ref json);
-        else if (Is(ref json, "stale"u8)) Stale = json.GetBoolean();
-        else if (Is(ref json, "code"u8)) Code = StringPool.Get(ref json);
-        else if (Is(ref json, "message"u8)) Message = json.GetString() ?? "";
-        else if (Is(ref json, "retry"u8)) Retry = json.GetBoolean();
-        else if (Is(ref json, "afterMs"u8)) AfterMs = json.GetInt32();
-        else if (Is(ref json, "starts"u8)) Starts = DateTimeOffset.FromUnixTimeMilliseconds(json.GetInt64());
-        else if (Is(ref json, "online"u8)) ReadOnline(ref json);
-        else if (Is(ref json, "rooms"u8)) ReadRooms(ref json);
-        else if (Is(ref json, "people"u8)) ReadStatuses(ref json);
-        else if (Is(ref json, "state"u8)) _state = JsonSerializer.Deserialize(ref json, ConferenceJson.Default.ConferenceState);
-        else if (Is(ref json, "reason"u8)) Reason = json.GetString() ?? "";
-        else if (Is(ref json, "client"u8)) Client = json.GetString() ?? "";
-        else if (Is(ref json, "url"u8)) Url = json.GetString() ?? "";
-        else if (Is(ref json, "token"u8)) Token = json.GetString();
-        else if (Is(ref json, "node"u8)) Node = StringPool.Get(ref json);
-        else if (Is(ref json, "resumed"u8)) Resumed = json.GetBoolean();
-        else if (Is(ref json, "hosts"u8)) ReadHosts(ref json);
-        else if (Is(ref json, "limits"u8)) ReadLimits(ref json);
-        else if (Is(ref json, "spreadMs"u8) || Is(ref json, "ms"u8)) SpreadMs = json.GetInt32();
-        else if (Is(ref json, "expiresInMs"u8)) ExpiresIn = TimeSpan.FromMilliseconds(Math.Clamp(json.GetDouble(), 0, ExpiryMaxMs));
-        else if (Is(ref json, "unknown"u8)) _unknown = RoomItemReader.ReadTexts(ref json);
-        else if (Is(ref json, "profiles"u8)) ReadProfiles(ref json);
-        else if (Is(ref json, "partial"u8)) _isPartial = json.GetBoolean();
-        else if (Is(ref json, "admin"u8)) _isAdmin = json.GetBoolean();
-        else if (Is(ref json, "users"u8)) Users = RoomItemReader.ReadTexts(ref json);
-        else if (Is(ref json, "listed"u8)) _listed = ListedRoom.ReadAll(ref json);
-        else if (Is(ref json, "behind"u8)) _behind = json.GetString();
-        else if (Is(ref json, "blocked"u8)) _blocked = RoomItemReader.ReadTexts(ref json);
-        else if (Is(ref json, "title"u8)) _title = json.GetString() ?? "";
-        else if (Is(ref json, "topic"u8)) _topic = json.GetString() ?? "";
-        else if (Is(ref json, "type"u8)) _type = json.GetString() ?? "";
-        else if (Is(ref json, "name"u8)) _name = StringPool.Get(ref json);
-        else if (Is(ref json, "data"u8)) _data = JsonElement.ParseValue(ref json);
-        else if (Is(ref json, "read"u8)) _read = json.GetInt64();
-        else if (Is(ref json, "unread"u8)) _unread = json.GetInt32();
-        else if (Is(ref json, "mentions"u8)) _mentions = json.GetInt32();
-        else json.Skip();
+        if (Is(ref json, "op"u8))
+            Op = StringPool.Get(ref json);
+        else if (Is(ref json, "id"u8))
+            Id = json.GetInt64();
+        else if (Is(ref json, "seq"u8))
+            Seq = json.GetInt64();
+        else if (RoomAddress.TryRead(ref json) is { } room)
+            Room = room;
+        else if (Is(ref json, "items"u8))
+            RoomItemReader.Read(ref json, _items);
+        else if (Is(ref json, "of"u8))
+            Of = json.GetInt64();
+        else if (Is(ref json, "text"u8))
+            Text = json.GetString() ?? "";
+        else if (Is(ref json, "replace"u8))
+            Replaces = json.GetBoolean();
+        else if (Is(ref json, "members"u8))
+            ReadMembers(ref json);
+        else if (Is(ref json, "head"u8))
+            Head = json.GetInt64();
+        else if (Is(ref json, "after"u8))
+            After = json.GetInt64();
+        else if (Is(ref json, "at"u8))
+            AtUnixMs = json.GetInt64();
+        else if (Is(ref json, "begins"u8))
+            Begins = json.GetInt64();
+        else if (Is(ref json, "before"u8))
+            Before = json.GetInt64();
+        else if (Is(ref json, "found"u8))
+            ReadFound(ref json);
+        else if (Is(ref json, "user"u8))
+            User = StringPool.Get(ref json);
+        else if (Is(ref json, "stale"u8))
+            Stale = json.GetBoolean();
+        else if (Is(ref json, "code"u8))
+            Code = StringPool.Get(ref json);
+        else if (Is(ref json, "message"u8))
+            Message = json.GetString() ?? "";
+        else if (Is(ref json, "retry"u8))
+            Retry = json.GetBoolean();
+        else if (Is(ref json, "afterMs"u8))
+            AfterMs = json.GetInt32();
+        else if (Is(ref json, "starts"u8))
+            Starts = DateTimeOffset.FromUnixTimeMilliseconds(json.GetInt64());
+        else if (Is(ref json, "online"u8))
+            ReadOnline(ref json);
+        else if (Is(ref json, "rooms"u8))
+            ReadRooms(ref json);
+        else if (Is(ref json, "people"u8))
+            ReadStatuses(ref json);
+        else if (Is(ref json, "state"u8))
+            _state = JsonSerializer.Deserialize(ref json, ConferenceJson.Default.ConferenceState);
+        else if (Is(ref json, "reason"u8))
+            Reason = json.GetString() ?? "";
+        else if (Is(ref json, "client"u8))
+            Client = json.GetString() ?? "";
+        else if (Is(ref json, "url"u8))
+            Url = json.GetString() ?? "";
+        else if (Is(ref json, "token"u8))
+            Token = json.GetString();
+        else if (Is(ref json, "node"u8))
+            Node = StringPool.Get(ref json);
+        else if (Is(ref json, "resumed"u8))
+            Resumed = json.GetBoolean();
+        else if (Is(ref json, "hosts"u8))
+            ReadHosts(ref json);
+        else if (Is(ref json, "limits"u8))
+            ReadLimits(ref json);
+        else if (Is(ref json, "spreadMs"u8) || Is(ref json, "ms"u8))
+            SpreadMs = json.GetInt32();
+        else if (Is(ref json, "expiresInMs"u8))
+            ExpiresIn = TimeSpan.FromMilliseconds(Math.Clamp(json.GetDouble(), 0, ExpiryMaxMs));
+        else if (Is(ref json, "unknown"u8))
+            _unknown = RoomItemReader.ReadTexts(ref json);
+        else if (Is(ref json, "profiles"u8))
+            ReadProfiles(ref json);
+        else if (Is(ref json, "partial"u8))
+            _isPartial = json.GetBoolean();
+        else if (Is(ref json, "admin"u8))
+            _isAdmin = json.GetBoolean();
+        else if (Is(ref json, "users"u8))
+            Users = RoomItemReader.ReadTexts(ref json);
+        else if (Is(ref json, "listed"u8))
+            _listed = ListedRoom.ReadAll(ref json);
+        else if (Is(ref json, "behind"u8))
+            _behind = json.GetString();
+        else if (Is(ref json, "blocked"u8))
+            _blocked = RoomItemReader.ReadTexts(ref json);
+        else if (Is(ref json, "title"u8))
+            _title = json.GetString() ?? "";
+        else if (Is(ref json, "topic"u8))
+            _topic = json.GetString() ?? "";
+        else if (Is(ref json, "type"u8))
+            _type = json.GetString() ?? "";
+        else if (Is(ref json, "name"u8))
+            _name = StringPool.Get(ref json);
+        else if (Is(ref json, "data"u8))
+            _data = JsonElement.ParseValue(ref json);
+        else if (Is(ref json, "read"u8))
+            _read = json.GetInt64();
+        else if (Is(ref json, "unread"u8))
+            _unread = json.GetInt32();
+        else if (Is(ref json, "mentions"u8))
+            _mentions = json.GetInt32();
+        else
+            json.Skip();
     }
 
     /// <summary>Is this the field? Then the reader stands on its value.</summary>
-    public static bool Is(ref Utf8JsonReader json, ReadOnlySpan<byte> name) => json.ValueTextEquals(name) && json.Read();
+    public static bool Is(ref Utf8JsonReader json, ReadOnlySpan<byte> name) =>
+        json.ValueTextEquals(name) && json.Read();
 
     /// <summary>After a join how many there are, else who.</summary>
     private void ReadMembers(ref Utf8JsonReader json)
@@ -255,9 +324,12 @@ internal sealed class ServerFrame
             var (user, role) = ("", "");
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (Is(ref json, "user"u8)) user = StringPool.Get(ref json);
-                else if (Is(ref json, "role"u8)) role = StringPool.Get(ref json);
-                else json.Skip();
+                if (Is(ref json, "user"u8))
+                    user = StringPool.Get(ref json);
+                else if (Is(ref json, "role"u8))
+                    role = StringPool.Get(ref json);
+                else
+                    json.Skip();
             }
             _people.Add(new RoomMember(user, role));
         }
@@ -271,18 +343,30 @@ internal sealed class ServerFrame
             var room = new OwnRoom("");
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (RoomAddress.TryRead(ref json) is { } name) room = room with { Room = name };
-                else if (Is(ref json, "title"u8)) room = room with { Title = json.GetString() ?? "" };
-                else if (Is(ref json, "role"u8)) room = room with { Role = StringPool.Get(ref json) };
-                else if (Is(ref json, "type"u8)) room = room with { Type = StringPool.Get(ref json) };
-                else if (Is(ref json, "invited"u8)) room = room with { IsInvited = json.GetBoolean() };
-                else if (Is(ref json, "since"u8)) room = room with { Since = json.GetInt64() };
-                else if (Is(ref json, "head"u8)) room = room with { Head = json.GetInt64() };
-                else if (Is(ref json, "read"u8)) room = room with { Read = json.GetInt64() };
-                else if (Is(ref json, "mentions"u8)) room = room with { Mentions = json.GetInt32() };
-                else if (Is(ref json, "unread"u8)) room = room with { Unread = json.GetInt32() };
-                else if (Is(ref json, "at"u8)) room = room with { At = RoomItemReader.TimeOf(json.GetInt64()) };
-                else json.Skip();
+                if (RoomAddress.TryRead(ref json) is { } name)
+                    room = room with { Room = name };
+                else if (Is(ref json, "title"u8))
+                    room = room with { Title = json.GetString() ?? "" };
+                else if (Is(ref json, "role"u8))
+                    room = room with { Role = StringPool.Get(ref json) };
+                else if (Is(ref json, "type"u8))
+                    room = room with { Type = StringPool.Get(ref json) };
+                else if (Is(ref json, "invited"u8))
+                    room = room with { IsInvited = json.GetBoolean() };
+                else if (Is(ref json, "since"u8))
+                    room = room with { Since = json.GetInt64() };
+                else if (Is(ref json, "head"u8))
+                    room = room with { Head = json.GetInt64() };
+                else if (Is(ref json, "read"u8))
+                    room = room with { Read = json.GetInt64() };
+                else if (Is(ref json, "mentions"u8))
+                    room = room with { Mentions = json.GetInt32() };
+                else if (Is(ref json, "unread"u8))
+                    room = room with { Unread = json.GetInt32() };
+                else if (Is(ref json, "at"u8))
+                    room = room with { At = RoomItemReader.TimeOf(json.GetInt64()) };
+                else
+                    json.Skip();
             }
             _rooms.Add(room);
         }
@@ -297,11 +381,15 @@ internal sealed class ServerFrame
             RoomItem? item = null;
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (RoomAddress.TryRead(ref json) is { } name) room = name;
-                else if (Is(ref json, "item"u8)) item = RoomItemReader.ReadItem(ref json);
-                else json.Skip();
+                if (RoomAddress.TryRead(ref json) is { } name)
+                    room = name;
+                else if (Is(ref json, "item"u8))
+                    item = RoomItemReader.ReadItem(ref json);
+                else
+                    json.Skip();
             }
-            if (item is { } found) _found.Add(new FoundMessage(room, found));
+            if (item is { } found)
+                _found.Add(new FoundMessage(room, found));
         }
     }
 
@@ -312,12 +400,18 @@ internal sealed class ServerFrame
             var person = new PersonStatus("", false);
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (Is(ref json, "user"u8)) person = person with { User = StringPool.Get(ref json) };
-                else if (Is(ref json, "online"u8)) person = person with { IsOnline = json.GetBoolean() };
-                else if (Is(ref json, "show"u8)) person = person with { Show = StringPool.Get(ref json) };
-                else if (Is(ref json, "text"u8)) person = person with { Text = json.GetString() ?? "" };
-                else if (Is(ref json, "seen"u8)) person = person with { LastSeen = RoomItemReader.TimeOf(json.GetInt64()) };
-                else json.Skip();
+                if (Is(ref json, "user"u8))
+                    person = person with { User = StringPool.Get(ref json) };
+                else if (Is(ref json, "online"u8))
+                    person = person with { IsOnline = json.GetBoolean() };
+                else if (Is(ref json, "show"u8))
+                    person = person with { Show = StringPool.Get(ref json) };
+                else if (Is(ref json, "text"u8))
+                    person = person with { Text = json.GetString() ?? "" };
+                else if (Is(ref json, "seen"u8))
+                    person = person with { LastSeen = RoomItemReader.TimeOf(json.GetInt64()) };
+                else
+                    json.Skip();
             }
             _statuses.Add(person);
         }
@@ -331,12 +425,18 @@ internal sealed class ServerFrame
             var profile = new UserDescription("", "");
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (Is(ref json, "user"u8)) profile = profile with { User = StringPool.Get(ref json) };
-                else if (Is(ref json, "displayName"u8)) profile = profile with { DisplayName = json.GetString() ?? "" };
-                else if (Is(ref json, "avatarUrl"u8)) profile = profile with { AvatarUrl = json.GetString() };
-                else if (Is(ref json, "locked"u8)) profile = profile with { IsLocked = json.GetBoolean() };
-                else if (Is(ref json, "ambiguous"u8)) profile = profile with { IsAmbiguous = json.GetBoolean() };
-                else json.Skip();
+                if (Is(ref json, "user"u8))
+                    profile = profile with { User = StringPool.Get(ref json) };
+                else if (Is(ref json, "displayName"u8))
+                    profile = profile with { DisplayName = json.GetString() ?? "" };
+                else if (Is(ref json, "avatarUrl"u8))
+                    profile = profile with { AvatarUrl = json.GetString() };
+                else if (Is(ref json, "locked"u8))
+                    profile = profile with { IsLocked = json.GetBoolean() };
+                else if (Is(ref json, "ambiguous"u8))
+                    profile = profile with { IsAmbiguous = json.GetBoolean() };
+                else
+                    json.Skip();
             }
             _profiles.Add(profile);
         }
@@ -345,22 +445,30 @@ internal sealed class ServerFrame
     private void ReadOnline(ref Utf8JsonReader json)
     {
         _online = new HashSet<string>(StringComparer.Ordinal);
-        while (json.Read() && json.TokenType == JsonTokenType.String) _online.Add(StringPool.Get(ref json));
+        while (json.Read() && json.TokenType == JsonTokenType.String)
+            _online.Add(StringPool.Get(ref json));
     }
 
     private void ReadHosts(ref Utf8JsonReader json)
     {
         while (json.Read() && json.TokenType == JsonTokenType.StartObject)
         {
-            string? name = null, url = null, description = null;
+            string? name = null,
+                url = null,
+                description = null;
             while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
             {
-                if (Is(ref json, "url"u8)) url = json.GetString();
-                else if (Is(ref json, "name"u8)) name = json.GetString();
-                else if (Is(ref json, "description"u8)) description = json.GetString();
-                else json.Skip();
+                if (Is(ref json, "url"u8))
+                    url = json.GetString();
+                else if (Is(ref json, "name"u8))
+                    name = json.GetString();
+                else if (Is(ref json, "description"u8))
+                    description = json.GetString();
+                else
+                    json.Skip();
             }
-            if (Uri.TryCreate(url, UriKind.Absolute, out var host) && host.Scheme is "http" or "https") Hosts.Add(new(name ?? "", host, description ?? ""));
+            if (Uri.TryCreate(url, UriKind.Absolute, out var host) && host.Scheme is "http" or "https")
+                Hosts.Add(new(name ?? "", host, description ?? ""));
         }
     }
 
@@ -368,9 +476,12 @@ internal sealed class ServerFrame
     {
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
-            if (Is(ref json, "unanswered"u8)) UnansweredLimit = json.GetInt32();
-            else if (Is(ref json, "frameBytes"u8)) FrameBytesLimit = json.GetInt32();
-            else json.Skip();
+            if (Is(ref json, "unanswered"u8))
+                UnansweredLimit = json.GetInt32();
+            else if (Is(ref json, "frameBytes"u8))
+                FrameBytesLimit = json.GetInt32();
+            else
+                json.Skip();
         }
     }
 }

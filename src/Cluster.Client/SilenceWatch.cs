@@ -35,7 +35,9 @@ internal sealed class SilenceWatch : IDisposable
             return;
         }
         var silentChecks = Interlocked.Increment(ref _silentChecks);
-        if (silentChecks == ChecksPerLimit / 3) _ping();
-        else if (silentChecks == ChecksPerLimit) _connection.GiveUp($"The server was silent for the SilenceLimit of {_limit}.");
+        if (silentChecks == ChecksPerLimit / 3)
+            _ping();
+        else if (silentChecks == ChecksPerLimit)
+            _connection.GiveUp($"The server was silent for the SilenceLimit of {_limit}.");
     }
 }

@@ -11,17 +11,20 @@ internal static class StringPool
 
     public static string Get(ref Utf8JsonReader reader)
     {
-        if (reader.ValueSpan.Length > LengthMax) return reader.GetString()!;
+        if (reader.ValueSpan.Length > LengthMax)
+            return reader.GetString()!;
         Span<char> chars = stackalloc char[LengthMax];
         return Get(chars[..reader.CopyString(chars)]);
     }
 
     private static string Get(ReadOnlySpan<char> chars)
     {
-        if (chars.IsEmpty) return "";
+        if (chars.IsEmpty)
+            return "";
         ref var slot = ref Pool[(uint)string.GetHashCode(chars) % Slots];
         var known = Volatile.Read(ref slot); // Two threads may both write: either string is right.
-        if (known is not null && chars.SequenceEqual(known)) return known;
+        if (known is not null && chars.SequenceEqual(known))
+            return known;
         var made = new string(chars);
         Volatile.Write(ref slot, made);
         return made;

@@ -14,7 +14,8 @@ namespace ActorCluster.Files;
 internal sealed class S3FileStore : IListedFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
-    private const string Impostor = "It has answered with success, but not as S3 does. A proxy or a firewall may be in the way.";
+    private const string Impostor =
+        "It has answered with success, but not as S3 does. A proxy or a firewall may be in the way.";
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
@@ -43,7 +44,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             config.RegionEndpoint = RegionEndpoint.GetBySystemName(options.Region);
         }
 
-        _client = options.FindCredentials ? new(config) : new(new BasicAWSCredentials(options.AccessKey, options.Secret), config);
+        _client = options.FindCredentials
+            ? new(config)
+            : new(new BasicAWSCredentials(options.AccessKey, options.Secret), config);
         _bucket = options.Bucket;
         _prefix = options.Prefix.Trim('/') is { Length: > 0 } prefix ? $"{prefix}/" : "";
     }
@@ -54,8 +57,10 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
     {
         try
         {
-            if (length > PartBytes) await WriteInPartsAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
-            else await WriteWholeAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
+            if (length > PartBytes)
+                await WriteInPartsAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
+            else
+                await WriteWholeAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
         }
         catch (AmazonS3Exception vague) when (vague.ErrorCode == "InternalError")
         {
@@ -67,14 +72,21 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
     {
         try
         {
-            var request = new GetObjectRequest { BucketName = _bucket, Key = _prefix + key, ByteRange = new(offset, offset + length - 1) };
+            var request = new GetObjectRequest
+            {
+                BucketName = _bucket,
+                Key = _prefix + key,
+                ByteRange = new(offset, offset + length - 1),
+            };
             var response = await _client.GetObjectAsync(request, cancel).ConfigureAwait(false);
             var isPart = response.HttpStatusCode == HttpStatusCode.PartialContent;
 
             // A web server's static page has an ETag and ranges too. A user's file may be HTML, but a marker is not.
-            var isPage = (!isPart && string.IsNullOrEmpty(response.ETag))
+            var isPage =
+                (!isPart && string.IsNullOrEmpty(response.ETag))
                 || (!GuardedFileStore.IsOfFile(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
-            if (!isPage && (isPart || offset == 0)) return response.ResponseStream;
+            if (!isPage && (isPart || offset == 0))
+                return response.ResponseStream;
             response.Dispose();
             throw new IOException(isPage ? Impostor : "The server ignores the header Range.");
         }
@@ -87,15 +99,21 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
         // The parts of an interrupted upload are no object, and would stay for good.
-        var begun = await _client.ListMultipartUploadsAsync(
-            new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key }, cancel)
+        var begun = await _client
+            .ListMultipartUploadsAsync(
+                new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key },
+                cancel
+            )
             .ConfigureAwait(false);
-        if (begun.IsTruncated is null) FromS3(begun.BucketName);
+        if (begun.IsTruncated is null)
+            FromS3(begun.BucketName);
         foreach (var upload in begun.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
         {
             try
             {
-                await _client.AbortMultipartUploadAsync(_bucket, upload.Key, upload.UploadId, cancel).ConfigureAwait(false);
+                await _client
+                    .AbortMultipartUploadAsync(_bucket, upload.Key, upload.UploadId, cancel)
+                    .ConfigureAwait(false);
             }
             catch (AmazonS3Exception gone) when (gone.ErrorCode == "NoSuchUpload")
             {
@@ -104,9 +122,11 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         }
 
         var answer = await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
-        if (answer.HttpStatusCode == HttpStatusCode.NoContent) return;
+        if (answer.HttpStatusCode == HttpStatusCode.NoContent)
+            return;
         await using var left = await OpenAsync(key, 0, 1, cancel).ConfigureAwait(false);
-        if (left is not null) throw new IOException(Impostor);
+        if (left is not null)
+            throw new IOException(Impostor);
     }
 
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -118,20 +138,26 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             yield return key;
         }
 
-        if (!isEmpty || Shortened(_prefix) == _prefix) yield break;
-        await foreach (var key in KeysBelowAsync(Shortened(_prefix), cancel).ConfigureAwait(false)) yield return key;
+        if (!isEmpty || Shortened(_prefix) == _prefix)
+            yield break;
+        await foreach (var key in KeysBelowAsync(Shortened(_prefix), cancel).ConfigureAwait(false))
+            yield return key;
     }
 
-    public string? CodeOf(Exception failure) => failure switch
-    {
-        AmazonServiceException { StatusCode: > 0 } answer => $"HTTP {(int)answer.StatusCode} {answer.ErrorCode}".TrimEnd(),
-        { InnerException: { } cause } => CodeOf(cause),
-        _ => null,
-    };
+    public string? CodeOf(Exception failure) =>
+        failure switch
+        {
+            AmazonServiceException { StatusCode: > 0 } answer =>
+                $"HTTP {(int)answer.StatusCode} {answer.ErrorCode}".TrimEnd(),
+            { InnerException: { } cause } => CodeOf(cause),
+            _ => null,
+        };
 
     /// <summary>Where a request for an object goes.</summary>
     public string UrlOf(string key) =>
-        _client.DetermineServiceOperationEndpoint(new GetObjectRequest { BucketName = _bucket, Key = _prefix + key }).URL;
+        _client
+            .DetermineServiceOperationEndpoint(new GetObjectRequest { BucketName = _bucket, Key = _prefix + key })
+            .URL;
 
     public void Dispose() => _client.Dispose();
 
@@ -141,15 +167,18 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         List<string> folders = [];
         foreach (var name in prefix.Split('/').Where(name => name is not ("" or ".")))
         {
-            if (name != "..") folders.Add($"{name}/");
-            else if (folders.Count > 0) folders.RemoveAt(folders.Count - 1);
+            if (name != "..")
+                folders.Add($"{name}/");
+            else if (folders.Count > 0)
+                folders.RemoveAt(folders.Count - 1);
         }
 
         return string.Concat(folders);
     }
 
     /// <summary>Returns a field that S3's answer always has. The SDK takes any page with the status 200 for such an answer.</summary>
-    private static string FromS3(string? field) => string.IsNullOrEmpty(field) ? throw new IOException(Impostor) : field;
+    private static string FromS3(string? field) =>
+        string.IsNullOrEmpty(field) ? throw new IOException(Impostor) : field;
 
     private static async Task<Part> ReadPartAsync(Stream content, long left, CancellationToken cancel)
     {
@@ -159,24 +188,39 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         return part;
     }
 
-    private async IAsyncEnumerable<string> KeysBelowAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<string> KeysBelowAsync(
+        string prefix,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         // The delimiter leaves out the folders below the prefix, which may be other clusters'.
-        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = prefix, Delimiter = "/" };
+        var request = new ListObjectsV2Request
+        {
+            BucketName = _bucket,
+            Prefix = prefix,
+            Delimiter = "/",
+        };
         do
         {
             var page = await _client.ListObjectsV2Async(request, cancel).ConfigureAwait(false);
-            if (page.IsTruncated is null) FromS3(page.Name);
-            foreach (var found in page.S3Objects ?? []) yield return found.Key[prefix.Length..];
+            if (page.IsTruncated is null)
+                FromS3(page.Name);
+            foreach (var found in page.S3Objects ?? [])
+                yield return found.Key[prefix.Length..];
             request.ContinuationToken = page.IsTruncated == true ? FromS3(page.NextContinuationToken) : null;
-        }
-        while (request.ContinuationToken is not null);
+        } while (request.ContinuationToken is not null);
     }
 
     private async Task WriteWholeAsync(string key, Stream content, long length, CancellationToken cancel)
     {
         var whole = await ReadPartAsync(content, length, cancel).ConfigureAwait(false);
-        var request = new PutObjectRequest { BucketName = _bucket, Key = key, InputStream = whole.Open(), UseChunkEncoding = false };
+        var request = new PutObjectRequest
+        {
+            BucketName = _bucket,
+            Key = key,
+            InputStream = whole.Open(),
+            UseChunkEncoding = false,
+        };
         FromS3((await _client.PutObjectAsync(request, cancel).ConfigureAwait(false)).ETag);
         whole.Return();
     }
@@ -184,7 +228,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
     /// <summary>Reads the next part while one is being sent, so it holds two.</summary>
     private async Task WriteInPartsAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        var id = FromS3((await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId);
+        var id = FromS3(
+            (await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId
+        );
         List<PartETag> sent = [];
         var sending = Task.CompletedTask;
         try
@@ -203,7 +249,13 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // No part may arrive after the upload is aborted.
         }
 
-        var complete = new CompleteMultipartUploadRequest { BucketName = _bucket, Key = key, UploadId = id, PartETags = sent };
+        var complete = new CompleteMultipartUploadRequest
+        {
+            BucketName = _bucket,
+            Key = key,
+            UploadId = id,
+            PartETags = sent,
+        };
         FromS3((await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false)).ETag);
 
         async Task SendAsync(Part part)
@@ -217,7 +269,12 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                 InputStream = part.Open(),
                 UseChunkEncoding = false,
             };
-            sent.Add(new PartETag(sent.Count + 1, FromS3((await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag)));
+            sent.Add(
+                new PartETag(
+                    sent.Count + 1,
+                    FromS3((await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag)
+                )
+            );
             part.Return();
         }
     }

@@ -9,6 +9,10 @@ internal sealed class AkkaLog : LoggerFactoryLogger
 {
     protected override void Log(LogEvent log, ActorPath path)
     {
-        if (log.Cause?.GetType().Name is not ("EndpointDisassociatedException" or "InvalidAssociation" or "ShutDownAssociation")) base.Log(log, path);
+        if (
+            log.Cause?.GetType().Name
+            is not ("EndpointDisassociatedException" or "InvalidAssociation" or "ShutDownAssociation")
+        )
+            base.Log(log, path);
     }
 }

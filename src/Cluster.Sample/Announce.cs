@@ -11,9 +11,12 @@ internal sealed class Announce(IChatRooms rooms) : IJob
 
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
     {
-        if (run.Input.Split(':', 2, StringSplitOptions.TrimEntries) is not [var room, var text]) throw new FormatException("Give ROOM: TEXT as input.");
+        if (run.Input.Split(':', 2, StringSplitOptions.TrimEntries) is not [var room, var text])
+            throw new FormatException("Give ROOM: TEXT as input.");
         await rooms.JoinAsync(room, Speaker, stop);
         var said = await rooms.SayAsync(room, Speaker, text, once: run.Id, stop);
-        return said.Refusal == RoomRefusal.None ? $"message {said.Seq}" : throw new InvalidOperationException($"The room refuses: {said.Refusal}.");
+        return said.Refusal == RoomRefusal.None
+            ? $"message {said.Seq}"
+            : throw new InvalidOperationException($"The room refuses: {said.Refusal}.");
     }
 }

@@ -14,14 +14,22 @@ internal sealed class Beacon(IConfiguration configuration) : IController
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
         var path = configuration[Key]!;
-        var line = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{term.Token} {Environment.ProcessId}\n"));
+        var line = Encoding.ASCII.GetBytes(
+            string.Create(CultureInfo.InvariantCulture, $"{term.Token} {Environment.ProcessId}\n")
+        );
         using var clock = new PeriodicTimer(Every);
         do
         {
-            using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
-            if (term.IsOver) return; // As late as can be.
+            using var file = new FileStream(
+                path,
+                FileMode.Append,
+                FileAccess.Write,
+                FileShare.ReadWrite,
+                bufferSize: 0
+            );
+            if (term.IsOver)
+                return; // As late as can be.
             file.Write(line);
-        }
-        while (await clock.WaitForNextTickAsync(stop).ConfigureAwait(false));
+        } while (await clock.WaitForNextTickAsync(stop).ConfigureAwait(false));
     }
 }

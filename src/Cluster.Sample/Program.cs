@@ -22,11 +22,13 @@ return OperatingSystem.IsWindows() && args is ["--service", var folder, .. var r
 static WebApplication Build(string[] args)
 {
     // Pages are found beside the program, wherever it is started from; data is made where it is started.
-    var builder = WebApplication.CreateBuilder(new WebApplicationOptions
-    {
-        Args = ["--hostBuilder:reloadConfigOnChange=false", .. args], // Its watcher would wake for each write to the store below that folder.
-        WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot"),
-    });
+    var builder = WebApplication.CreateBuilder(
+        new WebApplicationOptions
+        {
+            Args = ["--hostBuilder:reloadConfigOnChange=false", .. args], // Its watcher would wake for each write to the store below that folder.
+            WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot"),
+        }
+    );
     builder.Logging.AddSimpleConsole(console =>
     {
         console.SingleLine = true;
@@ -37,10 +39,12 @@ static WebApplication Build(string[] args)
     builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None); // Else each connection keeps an activity and a log scope.
     builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None); // A start that fails is told in one line.
     builder.Logging.AddFilter("Akka.Hosting", LogLevel.None);
-    if (builder.Configuration["urls"] is null && builder.Configuration["http_ports"] is null) builder.WebHost.UseUrls(DefaultUrl);
+    if (builder.Configuration["urls"] is null && builder.Configuration["http_ports"] is null)
+        builder.WebHost.UseUrls(DefaultUrl);
 
     var data = builder.Configuration["Cluster:Data"]?.Trim() ?? "data";
-    if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret")) builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
+    if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Secret"))
+        builder.Configuration["Cluster:Secret"] = SampleSecret.In(data);
     builder.Services.AddClusterGateway();
     builder.Services.Configure<ClusterGatewayOptions>(gateway =>
     {
@@ -56,26 +60,28 @@ static WebApplication Build(string[] args)
     builder.Services.AddS3FileStore();
     var telemetry = new SampleTelemetry(builder.Configuration);
     telemetry.AddTo(builder.Services);
-    builder.Services.AddAkka("collab", akka => akka
-        .WithClusterNode(builder.Configuration.GetSection("Cluster"), defaults =>
-        {
-            defaults.Data = data;
-            defaults.Node.Name = "node1";
-            defaults.Node.Clients = ClientUrl(builder.Configuration["urls"]);
-            if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Store:Postgres")) defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
-        })
-        .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // No actor here needs finer timers.
-        .WithAccounts()
-        .WithPresence()
-        .WithChatRooms()
-        .WithConferences()
-        .WithJob<Announce>()
-        .WithBeacon(builder.Configuration)
-        .ConfigureLoggers(loggers =>
-        {
-            loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
-            loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel; // Warnings tell of what mends itself; that a node is out is said once, by the node.
-        }));
+    builder.Services.AddAkka("collab", akka =>
+        akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), defaults =>
+            {
+                defaults.Data = data;
+                defaults.Node.Name = "node1";
+                defaults.Node.Clients = ClientUrl(builder.Configuration["urls"]);
+                if (!SecretFiles.IsGiven(builder.Configuration, "Cluster:Store:Postgres"))
+                    defaults.Store.Sqlite = Path.Combine(data, "cluster.db");
+            })
+            .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // No actor here needs finer timers.
+            .WithAccounts()
+            .WithPresence()
+            .WithChatRooms()
+            .WithConferences()
+            .WithJob<Announce>()
+            .WithBeacon(builder.Configuration)
+            .ConfigureLoggers(loggers =>
+            {
+                loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
+                loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel; // Warnings tell of what mends itself; that a node is out is said once, by the node.
+            })
+    );
 
     var app = builder.Build();
     telemetry.Serve(app);
@@ -94,6 +100,7 @@ static WebApplication Build(string[] args)
 
 // Two nodes with one URL would be one to clients. A server that listens everywhere is reached by its machine's name, which only the operator knows.
 static string ClientUrl(string? urls) =>
-    BindingAddress.Parse(urls is { Length: > 0 } ? urls.Split(';')[0] : DefaultUrl) is var bound && bound.Host is "*" or "+" or "0.0.0.0" or "[::]"
+    BindingAddress.Parse(urls is { Length: > 0 } ? urls.Split(';')[0] : DefaultUrl) is var bound
+    && bound.Host is "*" or "+" or "0.0.0.0" or "[::]"
         ? $"{bound.Scheme}://localhost:{bound.Port}"
         : $"{bound.Scheme}://{bound.Host}:{bound.Port}";

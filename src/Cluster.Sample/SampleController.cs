@@ -10,9 +10,13 @@ internal static class SampleController
 {
     private const string Operators = "operators";
 
-    public static AkkaConfigurationBuilder WithBeacon(this AkkaConfigurationBuilder akka, IConfiguration configuration) => IsWanted(configuration) ? akka.WithController<Beacon>() : akka;
+    public static AkkaConfigurationBuilder WithBeacon(
+        this AkkaConfigurationBuilder akka,
+        IConfiguration configuration
+    ) => IsWanted(configuration) ? akka.WithController<Beacon>() : akka;
 
-    public static void AddOperators(this IServiceCollection services) => services.AddAuthorizationBuilder().AddPolicy(Operators, policy => policy.RequireRole(Person.Admin));
+    public static void AddOperators(this IServiceCollection services) =>
+        services.AddAuthorizationBuilder().AddPolicy(Operators, policy => policy.RequireRole(Person.Admin));
 
     public static void MapOperators(this WebApplication app)
     {

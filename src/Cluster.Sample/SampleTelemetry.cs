@@ -22,42 +22,71 @@ internal sealed class SampleTelemetry
     public SampleTelemetry(IConfiguration settings)
     {
         _settings = settings;
-        var file = ((string[])[$"{Secret}File", $"{Secret}_File"]).FirstOrDefault(key => !string.IsNullOrWhiteSpace(settings[key]));
-        _secret = file is not null ? SecretFiles.Read(file, settings[file]!.Trim()) : settings[Secret]?.Trim() is { Length: > 0 } given ? given : null;
-        if (_secret is not null && (_secret.Length < SecretCharactersMin || !_secret.All(character => character is > ' ' and <= '~')))
-            throw new ClusterStartException($"{Secret} needs at least {SecretCharactersMin} characters of ASCII, without spaces.");
+        var file = ((string[])[$"{Secret}File", $"{Secret}_File"]).FirstOrDefault(key =>
+            !string.IsNullOrWhiteSpace(settings[key])
+        );
+        _secret =
+            file is not null ? SecretFiles.Read(file, settings[file]!.Trim())
+            : settings[Secret]?.Trim() is { Length: > 0 } given ? given
+            : null;
+        if (
+            _secret is not null
+            && (_secret.Length < SecretCharactersMin || !_secret.All(character => character is > ' ' and <= '~'))
+        )
+            throw new ClusterStartException(
+                $"{Secret} needs at least {SecretCharactersMin} characters of ASCII, without spaces."
+            );
     }
 
     public void AddTo(IServiceCollection services)
     {
         var exports = _settings[Endpoint] is { Length: > 0 };
-        if (!exports && _secret is null) return;
+        if (!exports && _secret is null)
+            return;
         var node = _settings["Cluster:Node:Name"] ?? Environment.MachineName;
-        var telemetry = services.AddOpenTelemetry()
-            .ConfigureResource(resource => resource.AddService("actorcluster", serviceInstanceId: node).AddEnvironmentVariableDetector())
+        var telemetry = services
+            .AddOpenTelemetry()
+            .ConfigureResource(resource =>
+                resource.AddService("actorcluster", serviceInstanceId: node).AddEnvironmentVariableDetector()
+            )
             .WithMetrics(metrics => metrics.AddMeter("ActorCluster", "System.Runtime"));
-        if (exports) telemetry.WithMetrics(metrics => metrics.AddOtlpExporter()).WithTracing(traces => traces.AddSource("ActorCluster").AddOtlpExporter());
-        if (_secret is not null) telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter());
+        if (exports)
+            telemetry
+                .WithMetrics(metrics => metrics.AddOtlpExporter())
+                .WithTracing(traces => traces.AddSource("ActorCluster").AddOtlpExporter());
+        if (_secret is not null)
+            telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter());
     }
 
     /// <summary>Before the sign-in, which would take the bearer token for a user's.</summary>
     public void Serve(WebApplication app) => app.Map("/metrics", metrics =>
-    {
-        metrics.Use((context, next) =>
-            _secret is null ? RefuseAsync(context, StatusCodes.Status404NotFound, $"Metrics are off. Set {Secret} to serve them.")
-            : !HasSecret(context.Request) ? RefuseAsync(context, StatusCodes.Status401Unauthorized, $"Send {Secret} as a bearer token.")
-            : next(context));
-        if (_secret is not null) metrics.UseOpenTelemetryPrometheusScrapingEndpoint(_ => true);
-    });
+        {
+            metrics.Use(
+                (context, next) =>
+                    _secret is null
+                        ? RefuseAsync(
+                            context,
+                            StatusCodes.Status404NotFound,
+                            $"Metrics are off. Set {Secret} to serve them."
+                        )
+                    : !HasSecret(context.Request)
+                        ? RefuseAsync(context, StatusCodes.Status401Unauthorized, $"Send {Secret} as a bearer token.")
+                    : next(context)
+            );
+            if (_secret is not null)
+                metrics.UseOpenTelemetryPrometheusScrapingEndpoint(_ => true);
+        });
 
     private static Task RefuseAsync(HttpContext context, int status, string reason)
     {
-        if (status == StatusCodes.Status401Unauthorized) context.Response.Headers.WWWAuthenticate = "Bearer";
+        if (status == StatusCodes.Status401Unauthorized)
+            context.Response.Headers.WWWAuthenticate = "Bearer";
         return Results.Text($"{reason}\n", statusCode: status).ExecuteAsync(context);
     }
 
     private bool HasSecret(HttpRequest request) =>
-        request.Headers.Authorization.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries) is [var scheme, var token]
+        request.Headers.Authorization.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            is [var scheme, var token]
         && scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase)
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(_secret!));
 }

@@ -19,5 +19,6 @@ internal static class Usage
         Settings also come from appsettings.json and the environment (Cluster__Node__Name). docs/operations.md lists them all.
         """;
 
-    public static bool IsAsked(string[] args) => args is ["help" or "/?", ..] || args.Any(word => word is "--help" or "-h" or "-?");
+    public static bool IsAsked(string[] args) =>
+        args is ["help" or "/?", ..] || args.Any(word => word is "--help" or "-h" or "-?");
 }

@@ -22,20 +22,35 @@ internal sealed class WindowsService(Func<CancellationToken, Task<int>> run) : S
         Environment.CurrentDirectory = folder;
         using var errors = new StreamWriter("errors.log") { AutoFlush = true };
         Console.SetError(errors);
-        using var service = new WindowsService(run) { ServiceName = "ActorCluster", CanShutdown = true, AutoLog = false };
+        using var service = new WindowsService(run)
+        {
+            ServiceName = "ActorCluster",
+            CanShutdown = true,
+            AutoLog = false,
+        };
         Run(service);
         return service.ExitCode;
     }
 
-    protected override void OnStart(string[] args) => _running = Task.Run(async () =>
-    {
-        try { ExitCode = await run(_stop.Token); }
-        catch (Exception cause) { Environment.FailFast("The node has failed.", cause); }
-        if (_stop.IsCancellationRequested) return;
-        // Windows starts a service again whose process has just ended, and leaves one that has said so: as those that need an operator.
-        if (ExitCode is 0 or 64 or 78) _ = Task.Run(Stop);
-        else Environment.Exit(ExitCode);
-    });
+    protected override void OnStart(string[] args) =>
+        _running = Task.Run(async () =>
+        {
+            try
+            {
+                ExitCode = await run(_stop.Token);
+            }
+            catch (Exception cause)
+            {
+                Environment.FailFast("The node has failed.", cause);
+            }
+            if (_stop.IsCancellationRequested)
+                return;
+            // Windows starts a service again whose process has just ended, and leaves one that has said so: as those that need an operator.
+            if (ExitCode is 0 or 64 or 78)
+                _ = Task.Run(Stop);
+            else
+                Environment.Exit(ExitCode);
+        });
 
     protected override void OnStop()
     {

@@ -113,5 +113,6 @@ public abstract class LeaseConformance : IAsyncLifetime
     }
 
     /// <summary>The lease as an owner sees it, in a new system unless one is given.</summary>
-    protected Lease LeaseOf(string owner, ActorSystem? system = null) => LeaseProvider.Get(system ?? NewSystem()).GetLease(LeaseName, ConfigPath, owner);
+    protected Lease LeaseOf(string owner, ActorSystem? system = null) =>
+        LeaseProvider.Get(system ?? NewSystem()).GetLease(LeaseName, ConfigPath, owner);
 }

@@ -14,14 +14,16 @@ internal sealed class Plug : Setup
 
     public Task Thawed => Volatile.Read(ref _frozen)?.Task ?? Task.CompletedTask;
 
-    public void Freeze() => Interlocked.CompareExchange(ref _frozen, new(TaskCreationOptions.RunContinuationsAsynchronously), null);
+    public void Freeze() =>
+        Interlocked.CompareExchange(ref _frozen, new(TaskCreationOptions.RunContinuationsAsynchronously), null);
 
     public void Thaw() => Interlocked.Exchange(ref _frozen, null)?.SetResult();
 
     public async Task ReachStoreAsync()
     {
         await Thawed.ConfigureAwait(false);
-        if (IsStoreCut) throw new StoreCutException();
+        if (IsStoreCut)
+            throw new StoreCutException();
     }
 
     private sealed class StoreCutException() : DbException("The test has disconnected this node from the database.")

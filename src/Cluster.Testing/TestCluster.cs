@@ -51,7 +51,10 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     /// <exception cref="TimeoutException">Not within a minute.</exception>
     public static async Task ServeAsync(params TestNode[] nodes)
     {
-        await foreach (var served in Task.WhenEach(nodes.Select(node => node.ServesWithAsync([.. nodes.Where(n => n != node)]))).ConfigureAwait(false))
+        await foreach (
+            var served in Task.WhenEach(nodes.Select(node => node.ServesWithAsync([.. nodes.Where(n => n != node)])))
+                .ConfigureAwait(false)
+        )
             await served.ConfigureAwait(false);
     }
 
@@ -63,7 +66,12 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     /// <exception cref="TimeoutException">
     /// The condition did not hold in time. The message gives the expectation and the last value.
     /// </exception>
-    public static async Task<T> UntilAsync<T>(string expected, Func<Task<T>> look, Func<T, bool> isSo, TimeSpan? within = null)
+    public static async Task<T> UntilAsync<T>(
+        string expected,
+        Func<Task<T>> look,
+        Func<T, bool> isSo,
+        TimeSpan? within = null
+    )
     {
         ArgumentNullException.ThrowIfNull(look);
         ArgumentNullException.ThrowIfNull(isSo);
@@ -74,23 +82,38 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
             try
             {
                 var value = await look().WaitAsync(limit.Token).ConfigureAwait(false);
-                if (isSo(value)) return value;
-                (found, failure) = (value is System.Collections.IEnumerable many and not string ? $"[{string.Join(", ", many.Cast<object>().Take(100))}]" : $"{value}", null);
+                if (isSo(value))
+                    return value;
+                (found, failure) = (
+                    value is System.Collections.IEnumerable many and not string
+                        ? $"[{string.Join(", ", many.Cast<object>().Take(100))}]"
+                        : $"{value}",
+                    null
+                );
             }
             catch (Exception cause)
             {
-                if (!limit.IsCancellationRequested) (found, failure) = ($"{cause.GetType().Name}: {cause.Message}", cause);
+                if (!limit.IsCancellationRequested)
+                    (found, failure) = ($"{cause.GetType().Name}: {cause.Message}", cause);
             }
         }
-        throw new TimeoutException(string.Create(CultureInfo.InvariantCulture, $"Expected within {(within ?? Patience).TotalSeconds} s: {expected}. Found: {found}"), failure);
+        throw new TimeoutException(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Expected within {(within ?? Patience).TotalSeconds} s: {expected}. Found: {found}"
+            ),
+            failure
+        );
     }
 
     /// <inheritdoc cref="UntilAsync{T}(string, Func{Task{T}}, Func{T, bool}, TimeSpan?)" />
-    public static Task<T> UntilAsync<T>(string expected, Func<T> look, Func<T, bool> isSo, TimeSpan? within = null) => UntilAsync<T>(expected, () => Task.FromResult(look()), isSo, within);
+    public static Task<T> UntilAsync<T>(string expected, Func<T> look, Func<T, bool> isSo, TimeSpan? within = null) =>
+        UntilAsync<T>(expected, () => Task.FromResult(look()), isSo, within);
 
     /// <summary>Waits until something is true.</summary>
     /// <exception cref="TimeoutException">What was expected.</exception>
-    public static Task UntilAsync(string expected, Func<bool> isSo, TimeSpan? within = null) => UntilAsync(expected, isSo, so => so, within);
+    public static Task UntilAsync(string expected, Func<bool> isSo, TimeSpan? within = null) =>
+        UntilAsync(expected, isSo, so => so, within);
 
     /// <summary>Starts a node, without waiting for it.</summary>
     /// <param name="name">
@@ -123,19 +146,30 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     public void Note(string text)
     {
         _notes.Enqueue(string.Create(CultureInfo.InvariantCulture, $"{DateTime.UtcNow:mm:ss.fff} {text}"));
-        if (_notes.Count > NotesMax) _notes.TryDequeue(out _);
+        if (_notes.Count > NotesMax)
+            _notes.TryDequeue(out _);
     }
 
     /// <summary>Waits until a node has logged the given text.</summary>
-    public Task NotedAsync(string text) => UntilAsync($"a node says '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
+    public Task NotedAsync(string text) =>
+        UntilAsync($"a node says '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
 
     /// <summary>Ends all nodes and removes their files.</summary>
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        try { await Task.WhenAll(_nodes.Select(n => n.CrashAsync())).ConfigureAwait(false); }
-        finally { foreach (var note in _notes) output?.WriteLine(note); }
-        using (var own = new SqliteConnection(StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString)) SqliteConnection.ClearPool(own);
-        if (Directory.Exists(Folder)) _folder.Remove();
+        try
+        {
+            await Task.WhenAll(_nodes.Select(n => n.CrashAsync())).ConfigureAwait(false);
+        }
+        finally
+        {
+            foreach (var note in _notes)
+                output?.WriteLine(note);
+        }
+        using (var own = new SqliteConnection(StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString))
+            SqliteConnection.ClearPool(own);
+        if (Directory.Exists(Folder))
+            _folder.Remove();
     }
 }

@@ -10,7 +10,8 @@ internal static class TestFolders
         {
             folder.Delete(recursive: true);
         }
-        catch (Exception cause) when (OperatingSystem.IsWindows() && cause is (IOException or UnauthorizedAccessException))
+        catch (Exception cause)
+            when (OperatingSystem.IsWindows() && cause is (IOException or UnauthorizedAccessException))
         {
             // Windows cannot delete a file that a pooled SQLite connection or a virus scanner has open. That must not fail the test.
         }

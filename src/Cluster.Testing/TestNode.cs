@@ -55,7 +55,8 @@ public sealed class TestNode
     public int Lives => _lives;
 
     /// <summary>Whether the node is a member, reaches the database, and has started everything that your application adds.</summary>
-    public bool IsServing => !_isOver && !_plug.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
+    public bool IsServing =>
+        !_isOver && !_plug.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
 
     /// <summary>The actor system of the current incarnation. All other services belong to that incarnation too.</summary>
     public ActorSystem System => Get<ActorSystem>();
@@ -91,21 +92,41 @@ public sealed class TestNode
     public async Task ServesWithAsync(params TestNode[] others)
     {
         var wanted = Among(others.Select(o => o.Name).Append(Name));
-        await TestCluster.UntilAsync(
-            wanted, () => Ended.IsCompleted ? wanted : IsServing ? Among(Node.Nodes.Select(n => n.Name)) : Get<IGatewayNode>().Readiness.Reason, found => found == wanted).ConfigureAwait(false);
-        if (Ended.IsCompleted) throw new InvalidOperationException($"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.State.End?.Reason}");
+        await TestCluster
+            .UntilAsync(
+                wanted,
+                () =>
+                    Ended.IsCompleted ? wanted
+                    : IsServing ? Among(Node.Nodes.Select(n => n.Name))
+                    : Get<IGatewayNode>().Readiness.Reason,
+                found => found == wanted
+            )
+            .ConfigureAwait(false);
+        if (Ended.IsCompleted)
+            throw new InvalidOperationException(
+                $"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.State.End?.Reason}"
+            );
 
-        string Among(IEnumerable<string> names) => $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
+        string Among(IEnumerable<string> names) =>
+            $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
     }
 
     /// <summary>Partitions this node from the given nodes: traffic in both directions is dropped from now on.</summary>
-    public Task CutAsync(params TestNode[] others) => SetCutsAsync("is partitioned from", others, there: true, back: true);
+    public Task CutAsync(params TestNode[] others) =>
+        SetCutsAsync("is partitioned from", others, there: true, back: true);
 
     /// <summary>Drops what this node sends to the given nodes from now on. What they send still arrives.</summary>
-    public Task CutOneWayAsync(params TestNode[] others) => SetCutsAsync("cannot send to", others, there: true, back: null);
+    public Task CutOneWayAsync(params TestNode[] others) =>
+        SetCutsAsync("cannot send to", others, there: true, back: null);
 
     /// <summary>Restores the node's links with the given nodes in both directions, or with all nodes if none are given.</summary>
-    public Task HealAsync(params TestNode[] others) => SetCutsAsync("is linked with", others is [] ? [.. _cluster.Nodes.Except([this])] : others, there: false, back: false);
+    public Task HealAsync(params TestNode[] others) =>
+        SetCutsAsync(
+            "is linked with",
+            others is [] ? [.. _cluster.Nodes.Except([this])] : others,
+            there: false,
+            back: false
+        );
 
     /// <summary>Makes all of the node's calls to the cluster's database fail from now on. Your own connections are not affected.</summary>
     public void CutStore() => Noted("loses the database").IsStoreCut = true;
@@ -133,7 +154,8 @@ public sealed class TestNode
     /// <summary>Stops the node gracefully, resuming it first if it is frozen, and returns the exit code.</summary>
     public async Task<int> StopAsync()
     {
-        if (_plug.IsFrozen) await ThawAsync().ConfigureAwait(false);
+        if (_plug.IsFrozen)
+            await ThawAsync().ConfigureAwait(false);
         return await EndAsync(() => Task.Run(Get<IHostApplicationLifetime>().StopApplication)).ConfigureAwait(false);
     }
 
@@ -145,7 +167,8 @@ public sealed class TestNode
         {
             if (_node is { State: { Membership: { } membership, System: ExtendedActorSystem system } } node)
             {
-                if (node.Controllers.Host is { } controllers) await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
+                if (node.Controllers.Host is { } controllers)
+                    await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
                 await membership.Table.DisposeAsync().ConfigureAwait(false);
                 system.Abort();
                 await system.WhenTerminated.ConfigureAwait(false);
@@ -163,13 +186,20 @@ public sealed class TestNode
         _plug.Thaw();
         IHost? told = null;
         // An incarnation that is still being built is told once it exists.
-        await TestCluster.UntilAsync<bool>($"{Name} ends", async () =>
-        {
-            if (Ended.IsCompleted || told == _host) return Ended.IsCompleted;
-            told = _host;
-            await end().ConfigureAwait(false);
-            return false;
-        }, has => has).ConfigureAwait(false);
+        await TestCluster
+            .UntilAsync<bool>(
+                $"{Name} ends",
+                async () =>
+                {
+                    if (Ended.IsCompleted || told == _host)
+                        return Ended.IsCompleted;
+                    told = _host;
+                    await end().ConfigureAwait(false);
+                    return false;
+                },
+                has => has
+            )
+            .ConfigureAwait(false);
         return await Ended.ConfigureAwait(false);
     }
 
@@ -181,9 +211,11 @@ public sealed class TestNode
 
     private Task SetCutsAsync(string what, TestNode[] others, bool there, bool? back)
     {
-        if (there && (others is [] || others.Contains(this))) throw new ArgumentException($"Name the other nodes from which to partition {Name}.", nameof(others));
+        if (there && (others is [] || others.Contains(this)))
+            throw new ArgumentException($"Name the other nodes from which to partition {Name}.", nameof(others));
         Noted($"{what} {string.Join<TestNode>(", ", others)}");
-        foreach (var other in others) (_isCutFrom[other], other._isCutFrom[this]) = (there, back ?? other._isCutFrom.GetValueOrDefault(this));
+        foreach (var other in others)
+            (_isCutFrom[other], other._isCutFrom[this]) = (there, back ?? other._isCutFrom.GetValueOrDefault(this));
         return ThrottleAllAsync();
     }
 
@@ -192,47 +224,81 @@ public sealed class TestNode
 
     private async Task ThrottleAsync()
     {
-        if (_system is not ExtendedActorSystem { Provider: IRemoteActorRefProvider remote } system) return;
-        var set = Task.WhenAll(_cluster.Nodes.Where(peer => peer != this && !peer._isOver).Select(async peer =>
-        {
-            var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
-            var (sends, receives) = (Reaches(peer), peer.Reaches(this));
-            // Links that are made later go by the last order alone.
-            if (sends || receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(sends, receives), Unthrottled.Instance)).ConfigureAwait(false);
-            if (!sends || !receives) await remote.Transport.ManagementCommand(new SetThrottle(address, Way(!sends, !receives), Blackhole.Instance)).ConfigureAwait(false);
-        }));
+        if (_system is not ExtendedActorSystem { Provider: IRemoteActorRefProvider remote } system)
+            return;
+        var set = Task.WhenAll(
+            _cluster
+                .Nodes.Where(peer => peer != this && !peer._isOver)
+                .Select(async peer =>
+                {
+                    var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
+                    var (sends, receives) = (Reaches(peer), peer.Reaches(this));
+                    // Links that are made later go by the last order alone.
+                    if (sends || receives)
+                        await remote
+                            .Transport.ManagementCommand(
+                                new SetThrottle(address, Way(sends, receives), Unthrottled.Instance)
+                            )
+                            .ConfigureAwait(false);
+                    if (!sends || !receives)
+                        await remote
+                            .Transport.ManagementCommand(
+                                new SetThrottle(address, Way(!sends, !receives), Blackhole.Instance)
+                            )
+                            .ConfigureAwait(false);
+                })
+        );
         // The next incarnation sets them at its start.
         await Task.WhenAny(set, system.WhenTerminated).ConfigureAwait(false);
 
-        static Direction Way(bool send, bool receive) => send && receive ? Direction.Both : send ? Direction.Send : Direction.Receive;
+        static Direction Way(bool send, bool receive) =>
+            send && receive ? Direction.Both
+            : send ? Direction.Send
+            : Direction.Receive;
     }
 
-    private bool Reaches(TestNode peer) => !_plug.IsFrozen && !peer._plug.IsFrozen && !_isCutFrom.GetValueOrDefault(peer);
+    private bool Reaches(TestNode peer) =>
+        !_plug.IsFrozen && !peer._plug.IsFrozen && !_isCutFrom.GetValueOrDefault(peer);
 
     private IHost Build(string[] args)
     {
-        if (_isOver) throw new ClusterStartException($"{Name} cannot start another incarnation in this test.");
+        if (_isOver)
+            throw new ClusterStartException($"{Name} cannot start another incarnation in this test.");
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes(Name, _cluster.Note));
         _cluster.Services(Name, builder.Services);
         builder.Services.AddClusterServices();
         builder.Services.AddAkka("collab", akka =>
         {
-            akka.WithActors((system, _) =>
+            akka.WithActors(
+                (system, _) =>
+                {
+                    _system = system;
+                    // Others keep their cuts by port.
+                    return _cluster.Nodes.Any(before => before != this && before.Port == Port)
+                        ? ThrottleAllAsync()
+                        : ThrottleAsync();
+                }
+            );
+            try
             {
-                _system = system;
-                // Others keep their cuts by port.
-                return _cluster.Nodes.Any(before => before != this && before.Port == Port) ? ThrottleAllAsync() : ThrottleAsync();
-            });
-            try { akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), Set).WithPresence().WithChatRooms(); }
+                akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), Set).WithPresence().WithChatRooms();
+            }
             catch (ClusterStartException refused)
             {
                 _refusal = refused.Message;
                 throw;
             }
             _cluster.With(akka);
-            akka.AddSetup(_plug).AddHocon(PluggedExecutor.Settings + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }", HoconAddMode.Prepend);
-            akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel);
+            akka.AddSetup(_plug)
+                .AddHocon(
+                    PluggedExecutor.Settings
+                        + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }",
+                    HoconAddMode.Prepend
+                );
+            akka.ConfigureLoggers(loggers =>
+                loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel
+            );
             var node = _node = ClusterNode.Of(akka);
             node.State.Times = _cluster.Times(node.State.Times);
         });
@@ -245,8 +311,14 @@ public sealed class TestNode
     private void Set(ClusterOptions options)
     {
         (options.Secret, options.Data) = ("only for tests", Path.Combine(_cluster.Folder, Name));
-        options.Store = _store.Contains("Host=", StringComparison.OrdinalIgnoreCase) ? new() { Postgres = _store } : new() { Sqlite = _store };
+        options.Store = _store.Contains("Host=", StringComparison.OrdinalIgnoreCase)
+            ? new() { Postgres = _store }
+            : new() { Sqlite = _store };
         _cluster.Settings(Name, options);
-        (options.Node.Name, options.Node.Link, options.Store.Reach) = (Name, $"127.0.0.1:{Port}", _plug.ReachStoreAsync);
+        (options.Node.Name, options.Node.Link, options.Store.Reach) = (
+            Name,
+            $"127.0.0.1:{Port}",
+            _plug.ReachStoreAsync
+        );
     }
 }

@@ -25,10 +25,13 @@ internal static class TestPorts
         for (var tries = 1; tries < BlockSize; tries++)
         {
             var port = start + 1 + (Interlocked.Increment(ref s_taken) % (BlockSize - 1));
-            if (IsFree(port)) return port;
+            if (IsFree(port))
+                return port;
         }
 
-        throw new InvalidOperationException($"All ports from {start} to {start + BlockSize - 1} are in use. Run fewer nodes at once.");
+        throw new InvalidOperationException(
+            $"All ports from {start} to {start + BlockSize - 1} are in use. Run fewer nodes at once."
+        );
     }
 
     private static UdpClient ReserveBlock()
@@ -45,7 +48,9 @@ internal static class TestPorts
             }
         }
 
-        throw new InvalidOperationException($"{Blocks} other processes have reserved the ports from {First} on. Run fewer test processes at once.");
+        throw new InvalidOperationException(
+            $"{Blocks} other processes have reserved the ports from {First} on. Run fewer test processes at once."
+        );
     }
 
     /// <remarks>It binds without listening, so that a node which dials this port is never answered by the probe.</remarks>

@@ -8,7 +8,9 @@ public class AccessTokenTests
     public async Task Each_attempt_sends_a_new_bearer_token()
     {
         await using var a = await SocketServer.StartAsync("a");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], AccessToken = InTurn("first", "second") });
+        await using var client = new ClusterClient(
+            new() { Hosts = [a.Address], AccessToken = InTurn("first", "second") }
+        );
         var first = await client.ConnectToAsync(a);
         await first.SendAsync("""{"op":"bye","code":"Expired","message":""}""");
         var second = await a.AcceptedAsync();
@@ -36,7 +38,14 @@ public class AccessTokenTests
     public async Task Without_an_earlier_token_a_failing_callback_fails_the_attempt(string result, string reason)
     {
         await using var a = await SocketServer.StartAsync("a");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], AccessToken = InTurn(result), ConnectRoundsMax = 1 });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address],
+                AccessToken = InTurn(result),
+                ConnectRoundsMax = 1,
+            }
+        );
         var failure = await Assert.ThrowsAsync<ClusterClientException>(() => client.ConnectAsync(Cancel));
         Assert.Contains(reason, failure.Message);
         Assert.DoesNotContain("secret", failure.ToString());
@@ -60,7 +69,14 @@ public class AccessTokenTests
     public async Task A_first_connect_that_only_gets_Expired_ends_with_that_code()
     {
         await using var a = await SocketServer.StartAsync("a");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], ConnectRoundsMax = 1, ConnectTimeout = Patient });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address],
+                ConnectRoundsMax = 1,
+                ConnectTimeout = Patient,
+            }
+        );
         var connecting = client.ConnectAsync(Cancel);
         await (await a.AcceptedAsync()).SendAsync("""{"op":"bye","code":"Expired","message":""}""");
         Assert.Equal(ErrorCodes.Expired, (await Assert.ThrowsAsync<ClusterClientException>(() => connecting)).Code);
@@ -78,7 +94,10 @@ public class AccessTokenTests
         await first.ReadAsync();
         await first.SendAsync("""{"op":"welcome","client":"c1","token":"t","node":"a","expiresInMs":1000}""");
         await connecting;
-        Assert.Equal("""{"op":"cmd","id":1,"cmd":"renew","accessToken":"foreign"}""", (await first.ReadAsync()).ToJsonString());
+        Assert.Equal(
+            """{"op":"cmd","id":1,"cmd":"renew","accessToken":"foreign"}""",
+            (await first.ReadAsync()).ToJsonString()
+        );
         await first.SendAsync("""{"op":"err","id":1,"code":"OtherUser","retry":false}""");
         Assert.Equal("t2", (string?)(await first.ReadAsync())["accessToken"]);
         await first.SendAsync("""{"op":"ok","id":2,"expiresInMs":3000}""");
@@ -96,7 +115,11 @@ public class AccessTokenTests
     {
         var tokens = new AccessTokens(InTurn("t1"), TimeProvider.System);
         using var over = new CancellationTokenSource();
-        var renewing = tokens.KeepRenewedAsync(TimeSpan.FromDays(365), (_, _) => throw new InvalidOperationException(), over.Token);
+        var renewing = tokens.KeepRenewedAsync(
+            TimeSpan.FromDays(365),
+            (_, _) => throw new InvalidOperationException(),
+            over.Token
+        );
         await Assert.ThrowsAsync<TimeoutException>(() => renewing.WaitAsync(TimeSpan.FromMilliseconds(400), Cancel));
         await over.CancelAsync();
         await renewing;
@@ -108,7 +131,11 @@ public class AccessTokenTests
     [InlineData(60_000, 1, 250)]
     [InlineData(60_000, 3, 1_000)]
     [InlineData(60_000, 99, 30_000)]
-    public void Renewal_waits_for_most_of_the_lifetime_and_backs_off_after_failures(int remainingMs, int failures, int delayMs) =>
+    public void Renewal_waits_for_most_of_the_lifetime_and_backs_off_after_failures(
+        int remainingMs,
+        int failures,
+        int delayMs
+    ) =>
         Assert.Equal(delayMs, AccessTokens.DelayOf(TimeSpan.FromMilliseconds(remainingMs), failures).TotalMilliseconds);
 
     private const string Throws = "throws";
@@ -120,16 +147,25 @@ public class AccessTokenTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private static ClusterClient FastClientOf(SocketServer server, Func<CancellationToken, ValueTask<string>> tokens) =>
-        new(new() { Hosts = [server.Address], AccessToken = tokens, Time = new FastTime(), ConnectTimeout = Patient });
+        new(
+            new()
+            {
+                Hosts = [server.Address],
+                AccessToken = tokens,
+                Time = new FastTime(),
+                ConnectTimeout = Patient,
+            }
+        );
 
     private static Func<CancellationToken, ValueTask<string>> InTurn(params string[] results)
     {
         var queue = new ConcurrentQueue<string>(results);
-        return _ => (queue.TryDequeue(out var next) ? next : results[^1]) switch
-        {
-            Throws => throw new HttpRequestException("The token service is down."),
-            Hangs => new ValueTask<string>(new TaskCompletionSource<string>().Task),
-            var token => ValueTask.FromResult(token),
-        };
+        return _ =>
+            (queue.TryDequeue(out var next) ? next : results[^1]) switch
+            {
+                Throws => throw new HttpRequestException("The token service is down."),
+                Hangs => new ValueTask<string>(new TaskCompletionSource<string>().Task),
+                var token => ValueTask.FromResult(token),
+            };
     }
 }

@@ -14,7 +14,8 @@ public class ClusterClientTests
         var shown = Channel.CreateUnbounded<RoomItem>();
         client.ItemsReceived += items =>
         {
-            foreach (var item in items.Items) shown.Writer.TryWrite(item);
+            foreach (var item in items.Items)
+                shown.Writer.TryWrite(item);
         };
 
         var connecting = client.ConnectAsync(Cancel);
@@ -27,7 +28,9 @@ public class ClusterClientTests
         await first.ReadAsync();
         await first.SendAsync("""{"op":"ok","id":1,"seq":7,"members":3}""");
         Assert.Equal(new Joined(7, 3), await joining);
-        await first.SendAsync("""{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5}]}""");
+        await first.SendAsync(
+            """{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5}]}"""
+        );
         Assert.Equal("hi", (await shown.Reader.ReadAsync(Cancel)).Text);
 
         var saying = client.SayAsync("raku", "still there?", Cancel);
@@ -38,7 +41,9 @@ public class ClusterClientTests
         var hello = await second.WelcomeAsync(a, b);
         Assert.Equal(("t1", 8), ((string?)hello["token"], (int)hello["rooms"]![0]!["after"]!));
         Assert.Equal((2, "still there?"), await SaidAsync(second));
-        await second.SendAsync("""{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5},{"seq":9,"kind":"message","user":"ada","text":"still there?","at":6}]}""");
+        await second.SendAsync(
+            """{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5},{"seq":9,"kind":"message","user":"ada","text":"still there?","at":6}]}"""
+        );
         await second.SendAsync("""{"op":"ok","id":2,"seq":9}""");
 
         Assert.Equal(9, await saying);
@@ -99,7 +104,10 @@ public class ClusterClientTests
         var refused = await Assert.ThrowsAsync<ClusterClientException>(() => connecting);
         Assert.Equal(ErrorCodes.NoUser, refused.Code);
         Assert.Contains("Sign in first.", refused.Message, StringComparison.Ordinal);
-        Assert.Equal(ErrorCodes.NoUser, (await Assert.ThrowsAsync<ClusterClientException>(() => client.SayAsync("raku", "hi", Cancel))).Code);
+        Assert.Equal(
+            ErrorCodes.NoUser,
+            (await Assert.ThrowsAsync<ClusterClientException>(() => client.SayAsync("raku", "hi", Cancel))).Code
+        );
     }
 
     [Fact]
@@ -147,7 +155,9 @@ public class ClusterClientTests
         await joining;
         var saying = client.SayAsync("raku", "hi", Cancel);
         await server.ReadAsync();
-        await server.SendAsync("""{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5}]}""");
+        await server.SendAsync(
+            """{"op":"items","room":"raku","items":[{"seq":8,"kind":"message","user":"bob","text":"hi","at":5}]}"""
+        );
         var ended = await Assert.ThrowsAsync<ClusterClientException>(() => saying);
         Assert.Equal((ErrorCodes.HandlerFailed, "Disk full."), (ended.Code, ended.InnerException!.Message));
         server.Drop();
@@ -163,13 +173,23 @@ public class ClusterClientTests
         await server.ReadAsync();
         client.ConnectionChanged += change =>
         {
-            if (change is ConnectionChange.Connected) throw new InvalidOperationException("Disk full.");
+            if (change is ConnectionChange.Connected)
+                throw new InvalidOperationException("Disk full.");
         };
         server.Drop();
         var second = await a.AcceptedAsync();
         await second.ReadAsync();
-        await second.SendAsync("""{"op":"welcome","v":1,"client":"c2","token":"t2","resumed":false,"node":"a","hosts":[]}""");
-        Assert.Equal(ErrorCodes.HandlerFailed, (await Assert.ThrowsAsync<ClusterClientException>(() => saying.WaitAsync(TimeSpan.FromSeconds(30), Cancel))).Code);
+        await second.SendAsync(
+            """{"op":"welcome","v":1,"client":"c2","token":"t2","resumed":false,"node":"a","hosts":[]}"""
+        );
+        Assert.Equal(
+            ErrorCodes.HandlerFailed,
+            (
+                await Assert.ThrowsAsync<ClusterClientException>(() =>
+                    saying.WaitAsync(TimeSpan.FromSeconds(30), Cancel)
+                )
+            ).Code
+        );
         second.Drop();
     }
 
@@ -181,7 +201,13 @@ public class ClusterClientTests
         using var cancel = new CancellationTokenSource();
         var (first, second) = (client.SayAsync("raku", "1", cancel.Token), client.SayAsync("raku", "2", Cancel));
         var refused = await Assert.ThrowsAsync<ClusterClientException>(() => client.SayAsync("raku", "3", Cancel));
-        Assert.Equal((ErrorCodes.TooManyWaiting, "2 commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent."), (refused.Code, refused.Message));
+        Assert.Equal(
+            (
+                ErrorCodes.TooManyWaiting,
+                "2 commands wait for a connection; wait for answers first, or raise WaitingMax. Nothing was sent."
+            ),
+            (refused.Code, refused.Message)
+        );
         await cancel.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         var fourth = client.SayAsync("raku", "4", Cancel);
@@ -222,11 +248,21 @@ public class ClusterClientTests
         Assert.Equal(("bob", 5), ((string?)join["direct"], (int)join["newest"]!));
         await server.SendAsync("""{"op":"ok","id":1,"seq":3,"members":2,"head":7,"after":2}""");
         Assert.Equal(new Joined(3, 2) { Head = 7, After = 2 }, await joining);
-        await server.SendAsync("""{"op":"items","direct":"bob","items":[{"seq":3,"kind":"message","user":"bob","text":"hi","at":5}]}""");
+        await server.SendAsync(
+            """{"op":"items","direct":"bob","items":[{"seq":3,"kind":"message","user":"bob","text":"hi","at":5}]}"""
+        );
         await server.SendAsync("""{"op":"skip","direct":"bob","after":6}""");
         await server.SendAsync("""{"op":"typing","private":"x8","user":"eve"}""");
         await server.SendAsync("""{"op":"rooms"}""");
-        foreach (var expected in new object[] { (bob, "hi"), new RoomSkipped(bob, 6), new RoomTyping(RoomAddress.Private("x8"), "eve"), "rooms" })
+        foreach (
+            var expected in new object[]
+            {
+                (bob, "hi"),
+                new RoomSkipped(bob, 6),
+                new RoomTyping(RoomAddress.Private("x8"), "eve"),
+                "rooms",
+            }
+        )
             Assert.Equal(expected, await told.Reader.ReadAsync(Cancel));
     }
 
@@ -234,7 +270,14 @@ public class ClusterClientTests
     public async Task A_client_that_asks_for_read_positions_gets_them_and_can_name_the_room_on_screen()
     {
         await using var a = await SocketServer.StartAsync("a");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], User = "ada", Reads = true });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address],
+                User = "ada",
+                Reads = true,
+            }
+        );
         var told = Channel.CreateUnbounded<ReadPosition>();
         client.ReadElsewhere += position => told.Writer.TryWrite(position);
         var server = await client.ConnectToAsync(a);
@@ -246,21 +289,58 @@ public class ClusterClientTests
         await focusing;
 
         var position = await told.Reader.ReadAsync(Cancel);
-        Assert.Equal((RoomAddress.Direct("bob"), 7, 3, 2, 11), (position.Room, position.Read, position.Unread, position.Mentions, position.Head));
+        Assert.Equal(
+            (RoomAddress.Direct("bob"), 7, 3, 2, 11),
+            (position.Room, position.Read, position.Unread, position.Mentions, position.Head)
+        );
         Assert.Equal(("focus", "raku"), ((string?)focus["cmd"], (string?)focus["room"]));
-        Assert.Contains("\"reads\":true", System.Text.Encoding.UTF8.GetString(ClientFrames.Hello(null, [], null, wantsReads: true)), StringComparison.Ordinal);
+        Assert.Contains(
+            "\"reads\":true",
+            System.Text.Encoding.UTF8.GetString(ClientFrames.Hello(null, [], null, wantsReads: true)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Options_that_cannot_be_are_named_all_at_once()
     {
-        var endless = Assert.Throws<ArgumentException>(() => new ClusterClient(new() { Hosts = [new("http://a")], CommandTimeout = TimeSpan.FromDays(50), ConnectTimeout = TimeSpan.FromDays(50), SilenceLimit = TimeSpan.FromDays(2) }));
-        Assert.Contains("CommandTimeout is 50.00:00:00; give a time above zero, at most 1 day, or Timeout.InfiniteTimeSpan.", endless.Message, StringComparison.Ordinal);
-        Assert.Contains("ConnectTimeout is 50.00:00:00; give a time above zero, at most 1 day.", endless.Message, StringComparison.Ordinal);
+        var endless = Assert.Throws<ArgumentException>(() =>
+            new ClusterClient(
+                new()
+                {
+                    Hosts = [new("http://a")],
+                    CommandTimeout = TimeSpan.FromDays(50),
+                    ConnectTimeout = TimeSpan.FromDays(50),
+                    SilenceLimit = TimeSpan.FromDays(2),
+                }
+            )
+        );
+        Assert.Contains(
+            "CommandTimeout is 50.00:00:00; give a time above zero, at most 1 day, or Timeout.InfiniteTimeSpan.",
+            endless.Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "ConnectTimeout is 50.00:00:00; give a time above zero, at most 1 day.",
+            endless.Message,
+            StringComparison.Ordinal
+        );
         Assert.Contains("SilenceLimit is 2.00:00:00; give 30 ms to 1 day.", endless.Message, StringComparison.Ordinal);
 
-        var refused = Assert.Throws<ArgumentException>(() => new ClusterClient(new() { Hosts = [new("ftp://a")], UnansweredMax = 129, ConnectTimeout = TimeSpan.Zero, NewestMax = 501 }));
-        Assert.All(["ftp://a", "UnansweredMax is 129", "ConnectTimeout is 00:00:00", "NewestMax is 501"], part => Assert.Contains(part, refused.Message, StringComparison.Ordinal));
+        var refused = Assert.Throws<ArgumentException>(() =>
+            new ClusterClient(
+                new()
+                {
+                    Hosts = [new("ftp://a")],
+                    UnansweredMax = 129,
+                    ConnectTimeout = TimeSpan.Zero,
+                    NewestMax = 501,
+                }
+            )
+        );
+        Assert.All(["ftp://a", "UnansweredMax is 129", "ConnectTimeout is 00:00:00", "NewestMax is 501"], part =>
+            Assert.Contains(part, refused.Message, StringComparison.Ordinal)
+        );
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

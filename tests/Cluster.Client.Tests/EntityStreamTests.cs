@@ -27,7 +27,11 @@ public sealed class EntityStreamTests : IAsyncLifetime
     public async Task A_stream_resumes_at_its_cursor_and_reports_a_rollback_and_its_end()
     {
         var seen = new List<string>();
-        var following = Lot.FollowAsync(3, happened => seen.Add($"{happened.Seq} {happened.Name}"), after => seen.Add($"back to {after}"));
+        var following = Lot.FollowAsync(
+            3,
+            happened => seen.Add($"{happened.Seq} {happened.Name}"),
+            after => seen.Add($"back to {after}")
+        );
         await ExpectFollowAsync(id: 1, after: 3, at: 0);
         await _server.SendAsync("""{"op":"ok","id":1,"after":3}""");
         await _server.SendAsync("""{"op":"event","id":1,"seq":4,"at":70,"name":"outbid","data":{}}""");
@@ -62,7 +66,9 @@ public sealed class EntityStreamTests : IAsyncLifetime
     public async Task A_command_is_not_resent_under_a_new_client_id()
     {
         var sending = Lot.SendAsync("close");
-        await ExpectAsync("""{"op":"cmd","id":1,"cmd":"entityCommand","kind":"auction","entity":"lot-7","name":"close"}""");
+        await ExpectAsync(
+            """{"op":"cmd","id":1,"cmd":"entityCommand","kind":"auction","entity":"lot-7","name":"close"}"""
+        );
 
         await ReconnectAsync();
         await _server.ReadAsync();
@@ -88,7 +94,10 @@ public sealed class EntityStreamTests : IAsyncLifetime
     }
 
     private Task ExpectFollowAsync(long id, long after, long at) =>
-        ExpectAsync($$"""{"op":"cmd","id":{{id}},"cmd":"follow","kind":"auction","entity":"lot-7","at":{{at}},"after":{{after}}}""");
+        ExpectAsync(
+            $$"""{"op":"cmd","id":{{id}},"cmd":"follow","kind":"auction","entity":"lot-7","at":{{at}},"after":{{after}}}"""
+        );
 
-    private async Task ExpectAsync(string frame) => Assert.Equal(JsonNode.Parse(frame)!.ToJsonString(), (await _server.ReadAsync()).ToJsonString());
+    private async Task ExpectAsync(string frame) =>
+        Assert.Equal(JsonNode.Parse(frame)!.ToJsonString(), (await _server.ReadAsync()).ToJsonString());
 }

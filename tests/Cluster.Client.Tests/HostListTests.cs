@@ -45,7 +45,10 @@ public class HostListTests
         var hosts = ListOf("a", "b");
         Tried(hosts, 2);
         hosts.Stay();
-        Assert.Equal(new HostAttempt(new Uri("http://b"), TimeSpan.Zero, TimeSpan.Zero, Limit), hosts.Next(TimeSpan.Zero));
+        Assert.Equal(
+            new HostAttempt(new Uri("http://b"), TimeSpan.Zero, TimeSpan.Zero, Limit),
+            hosts.Next(TimeSpan.Zero)
+        );
     }
 
     [Fact]
@@ -65,9 +68,15 @@ public class HostListTests
         return [.. Enumerable.Range(0, 6).Select(_ => (int)hosts.Next(TimeSpan.Zero).Limit.TotalSeconds)];
     }
 
-    private static string Tried(HostList hosts, int times) => string.Join(' ', Enumerable.Range(0, times).Select(_ => hosts.Next(TimeSpan.Zero).Host.Host));
+    private static string Tried(HostList hosts, int times) =>
+        string.Join(' ', Enumerable.Range(0, times).Select(_ => hosts.Next(TimeSpan.Zero).Host.Host));
 
     /// <summary>The longest that may be drawn.</summary>
     private static int[] Pauses(HostList hosts, int times) =>
-        [.. Enumerable.Range(0, times).Select(_ => hosts.Next(TimeSpan.Zero)).Select(next => (int)(next.Pause + next.RandomPause).TotalMilliseconds)];
+        [
+            .. Enumerable
+                .Range(0, times)
+                .Select(_ => hosts.Next(TimeSpan.Zero))
+                .Select(next => (int)(next.Pause + next.RandomPause).TotalMilliseconds),
+        ];
 }

@@ -7,7 +7,8 @@ namespace ActorCluster.Client.Tests;
 internal static class NodeScript
 {
     /// <summary>A module of the browser client.</summary>
-    public static string Browser(string module) => Path.Combine(Repository.Root, "src", "Cluster.Gateway", "wwwroot", module);
+    public static string Browser(string module) =>
+        Path.Combine(Repository.Root, "src", "Cluster.Gateway", "wwwroot", module);
 
     /// <summary>A module of the sample's pages, in a folder that also has the browser client.</summary>
     public static string Page(string module) => Path.Combine(AppContext.BaseDirectory, "wwwroot", module);
@@ -18,12 +19,16 @@ internal static class NodeScript
         Needs.Use(Needs.Program);
         var start = new ProcessStartInfo("node") { RedirectStandardOutput = true, RedirectStandardError = true };
         start.ArgumentList.Add(Path.Combine(Repository.Root, "tests", "Cluster.Client.Tests", script));
-        foreach (var argument in arguments) start.ArgumentList.Add(argument);
+        foreach (var argument in arguments)
+            start.ArgumentList.Add(argument);
         using var node = Start(start);
         var (output, errors) = (node.StandardOutput.ReadToEndAsync(), node.StandardError.ReadToEndAsync());
         await node.WaitForExitAsync(TestContext.Current.CancellationToken);
         var lines = (await output).Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.True(node.ExitCode == 0, string.Join('\n', lines.Where(l => !l.StartsWith("ok ", StringComparison.Ordinal))) + await errors);
+        Assert.True(
+            node.ExitCode == 0,
+            string.Join('\n', lines.Where(l => !l.StartsWith("ok ", StringComparison.Ordinal))) + await errors
+        );
         return lines;
     }
 
@@ -35,7 +40,10 @@ internal static class NodeScript
         }
         catch (Win32Exception e)
         {
-            throw new InvalidOperationException("There is no 'node' on the PATH; install Node.js 20 or newer (package nodejs) to check the browser client.", e);
+            throw new InvalidOperationException(
+                "There is no 'node' on the PATH; install Node.js 20 or newer (package nodejs) to check the browser client.",
+                e
+            );
         }
     }
 }

@@ -12,5 +12,6 @@ public class RoomAddressTests
         Assert.Throws<ArgumentException>(() => RoomAddress.Private(""));
     }
 
-    private static (RoomKind Kind, string Name) Told(string room) => (RoomAddress.KindOf(room), RoomAddress.NameOf(room));
+    private static (RoomKind Kind, string Name) Told(string room) =>
+        (RoomAddress.KindOf(room), RoomAddress.NameOf(room));
 }

@@ -5,8 +5,10 @@ namespace ActorCluster.Client.Tests;
 
 public class ServerFrameTests
 {
-    private const string Welcome = """{"op":"welcome","v":1,"client":"c1","token":"t","resumed":true,"node":"a","hosts":[{"name":"a","url":"http://a:1"},{"url":7}],"limits":{"unanswered":5,"frameBytes":9}}""";
-    private const string Items = """{"op":"items","room":"raku","items":[{"seq":42,"kind":"message","user":"u1","text":"h\u00efé","at":1641305640000},{"from":43,"seq":50,"kind":"digest","joined":5,"left":2,"members":87,"at":5,"new":{"a":[1]}}]}""";
+    private const string Welcome =
+        """{"op":"welcome","v":1,"client":"c1","token":"t","resumed":true,"node":"a","hosts":[{"name":"a","url":"http://a:1"},{"url":7}],"limits":{"unanswered":5,"frameBytes":9}}""";
+    private const string Items =
+        """{"op":"items","room":"raku","items":[{"seq":42,"kind":"message","user":"u1","text":"h\u00efé","at":1641305640000},{"from":43,"seq":50,"kind":"digest","joined":5,"left":2,"members":87,"at":5,"new":{"a":[1]}}]}""";
 
     [Fact]
     public void Fields_are_read_in_any_order_and_unknown_ones_skipped()
@@ -23,8 +25,12 @@ public class ServerFrameTests
         frame.Read(Encoding.UTF8.GetBytes(Items));
         var at = DateTimeOffset.FromUnixTimeMilliseconds(1641305640000);
         Assert.Equal(
-            [new(42, 42, RoomItemKind.Message, "u1", "hïé", at), new(43, 50, RoomItemKind.Digest, "", "", DateTimeOffset.FromUnixTimeMilliseconds(5), 5, 2, 87)],
-            frame.TakeItems());
+            [
+                new(42, 42, RoomItemKind.Message, "u1", "hïé", at),
+                new(43, 50, RoomItemKind.Digest, "", "", DateTimeOffset.FromUnixTimeMilliseconds(5), 5, 2, 87),
+            ],
+            frame.TakeItems()
+        );
     }
 
     [Fact]
@@ -45,7 +51,8 @@ public class ServerFrameTests
         for (var i = 0; i < 50_000; i++)
         {
             var bytes = Encoding.UTF8.GetBytes(random.Next(2) == 0 ? Welcome : Items);
-            for (var n = random.Next(1, 4); n > 0; n--) bytes[random.Next(bytes.Length)] = (byte)"{}[]\",:01x-\\e\u0001n"[random.Next(15)];
+            for (var n = random.Next(1, 4); n > 0; n--)
+                bytes[random.Next(bytes.Length)] = (byte)"{}[]\",:01x-\\e\u0001n"[random.Next(15)];
             try
             {
                 frame.Read(bytes.AsSpan(0, random.Next(4) == 0 ? random.Next(bytes.Length) : bytes.Length));

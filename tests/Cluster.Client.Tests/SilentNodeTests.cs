@@ -9,11 +9,19 @@ public class SilentNodeTests
     {
         await using var a = await SocketServer.StartAsync("a");
         await using var b = await SocketServer.StartAsync("b");
-        await using var client = new ClusterClient(new() { Hosts = [a.Address, b.Address], Time = new FastTime(), ConnectTimeout = Limit });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address, b.Address],
+                Time = new FastTime(),
+                ConnectTimeout = Limit,
+            }
+        );
         var lost = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         client.ConnectionChanged += change =>
         {
-            if (change is ConnectionChange.Lost(var reason)) lost.TrySetResult(reason);
+            if (change is ConnectionChange.Lost(var reason))
+                lost.TrySetResult(reason);
         };
         var first = await client.ConnectToAsync(a, b);
         var saying = client.SayAsync("raku", "hi", Cancel);
@@ -32,7 +40,14 @@ public class SilentNodeTests
     {
         await using var a = await SocketServer.StartAsync("a");
         var time = new FastTime();
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], Time = time, ConnectTimeout = Limit });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address],
+                Time = time,
+                ConnectTimeout = Limit,
+            }
+        );
         client.Typing += _ => time.Await(seconds: 20);
         var server = await client.ConnectToAsync(a);
         var saying = client.SayAsync("raku", "hi", Cancel);
@@ -47,11 +62,19 @@ public class SilentNodeTests
     {
         await using var a = await SocketServer.StartAsync("a");
         var limit = TimeSpan.FromSeconds(2);
-        await using var client = new ClusterClient(new() { Hosts = [a.Address], WatchesSilence = true, SilenceLimit = limit });
+        await using var client = new ClusterClient(
+            new()
+            {
+                Hosts = [a.Address],
+                WatchesSilence = true,
+                SilenceLimit = limit,
+            }
+        );
         var lost = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         client.ConnectionChanged += change =>
         {
-            if (change is ConnectionChange.Lost(var reason)) lost.TrySetResult(reason);
+            if (change is ConnectionChange.Lost(var reason))
+                lost.TrySetResult(reason);
         };
         var server = await client.ConnectToAsync(a);
         Assert.Equal("ping", (string?)(await server.ReadAsync())["cmd"]);

@@ -94,7 +94,12 @@ internal sealed class ServerSide(SocketServer server, WebSocket socket, string u
     }
 
     public Task SendAsync(string frame) =>
-        socket.SendAsync(Encoding.UTF8.GetBytes(frame), WebSocketMessageType.Text, true, TestContext.Current.CancellationToken);
+        socket.SendAsync(
+            Encoding.UTF8.GetBytes(frame),
+            WebSocketMessageType.Text,
+            true,
+            TestContext.Current.CancellationToken
+        );
 
     /// <summary>Reads the hello and answers it.</summary>
     public async Task<JsonObject> WelcomeAsync(params SocketServer[] hosts)
@@ -102,7 +107,9 @@ internal sealed class ServerSide(SocketServer server, WebSocket socket, string u
         var hello = await ReadAsync();
         var list = string.Join(',', hosts.Select(h => $$"""{"name":"{{h.Name}}","url":"{{h.Address}}"}"""));
         var resumed = hello["token"] is null ? "false" : "true";
-        await SendAsync($$"""{"op":"welcome","v":1,"client":"c1","token":"t1","resumed":{{resumed}},"node":"{{server.Name}}","hosts":[{{list}}]}""");
+        await SendAsync(
+            $$"""{"op":"welcome","v":1,"client":"c1","token":"t1","resumed":{{resumed}},"node":"{{server.Name}}","hosts":[{{list}}]}"""
+        );
         return hello;
     }
 

@@ -6,7 +6,13 @@ namespace ActorCluster.Client.Tests;
 /// <summary>Plays one script of docs/client-vectors/ (its README says what the steps mean) to a <see cref="ClientSession"/>.</summary>
 internal sealed class VectorRun(JsonObject script)
 {
-    private readonly ClientSession _session = new(new ClusterClientOptions { Hosts = [.. script["hosts"]!.AsArray().Select(h => new Uri((string)h!))], NewestMax = (int?)script["newestMax"] });
+    private readonly ClientSession _session = new(
+        new ClusterClientOptions
+        {
+            Hosts = [.. script["hosts"]!.AsArray().Select(h => new Uri((string)h!))],
+            NewestMax = (int?)script["newestMax"],
+        }
+    );
     private static readonly Dictionary<string, Func<string, string>> Fields = new()
     {
         ["room"] = static name => name,
@@ -27,8 +33,10 @@ internal sealed class VectorRun(JsonObject script)
         {
             number++;
             var found = Perform(step!.AsObject());
-            Assert.True(JsonNode.DeepEquals(step["expect"], found),
-                $"{script["name"]}, step {number}\n  expected {step["expect"]!.ToJsonString()}\n  found    {found.ToJsonString()}");
+            Assert.True(
+                JsonNode.DeepEquals(step["expect"], found),
+                $"{script["name"]}, step {number}\n  expected {step["expect"]!.ToJsonString()}\n  found    {found.ToJsonString()}"
+            );
         }
     }
 
@@ -45,13 +53,21 @@ internal sealed class VectorRun(JsonObject script)
             found.Add(Dial());
             _session.Lost((string)failure!, _now, _effects);
         }
-        else if (step["lost"] is { } reason) _session.Lost((string)reason!, _now, _effects);
-        else if (step["frame"] is { } frame) _session.Received(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
-        else if (step["raw"] is { } raw) _session.Received(Encoding.UTF8.GetBytes((string)raw!), _now, _effects);
-        else if (step["advance"] is { } span) Advance(TimeSpan.FromMilliseconds((int)span!));
-        else if (step["seconds"] is { } seconds) for (var i = 0; i < (int)seconds; i++) _session.Tick(_effects);
-        else _session.Submit(CommandOf(step), _effects);
-        foreach (var effect in _effects) found.Add(Told(effect));
+        else if (step["lost"] is { } reason)
+            _session.Lost((string)reason!, _now, _effects);
+        else if (step["frame"] is { } frame)
+            _session.Received(Encoding.UTF8.GetBytes(frame.ToJsonString()), _now, _effects);
+        else if (step["raw"] is { } raw)
+            _session.Received(Encoding.UTF8.GetBytes((string)raw!), _now, _effects);
+        else if (step["advance"] is { } span)
+            Advance(TimeSpan.FromMilliseconds((int)span!));
+        else if (step["seconds"] is { } seconds)
+            for (var i = 0; i < (int)seconds; i++)
+                _session.Tick(_effects);
+        else
+            _session.Submit(CommandOf(step), _effects);
+        foreach (var effect in _effects)
+            found.Add(Told(effect));
         _effects.Clear();
         return found;
     }
@@ -59,9 +75,15 @@ internal sealed class VectorRun(JsonObject script)
     private JsonObject Dial()
     {
         var next = _session.NextHost();
-        var dial = new JsonObject { ["dial"] = next.Host.OriginalString, ["pauseMs"] = (int)next.Pause.TotalMilliseconds };
-        if (next.RandomPause > TimeSpan.Zero) dial["randomMs"] = (int)next.RandomPause.TotalMilliseconds;
-        if (next.Limit != TimeSpan.FromSeconds(2)) dial["limitMs"] = (int)next.Limit.TotalMilliseconds;
+        var dial = new JsonObject
+        {
+            ["dial"] = next.Host.OriginalString,
+            ["pauseMs"] = (int)next.Pause.TotalMilliseconds,
+        };
+        if (next.RandomPause > TimeSpan.Zero)
+            dial["randomMs"] = (int)next.RandomPause.TotalMilliseconds;
+        if (next.Limit != TimeSpan.FromSeconds(2))
+            dial["limitMs"] = (int)next.Limit.TotalMilliseconds;
         return dial;
     }
 
@@ -80,28 +102,39 @@ internal sealed class VectorRun(JsonObject script)
     private PendingCommand CommandOf(JsonObject step)
     {
         var kind = Enum.Parse<CommandKind>((string)step["cmd"]!, ignoreCase: true);
-        var room = Fields.Select(f => (string?)step[f.Key] is { } name ? f.Value(name) : null).FirstOrDefault(r => r is not null) ?? "";
-        var command = new PendingCommand(kind, room, ClientFrames.Body(kind, room, new()
-        {
-            Seq = (long?)step["seq"],
-            Text = (string?)step["text"],
-            Reply = (long?)step["reply"],
-            Off = (bool?)step["off"] ?? false,
-            Title = (string?)step["title"],
-            Topic = (string?)step["topic"],
-            Act = (string?)step["act"],
-            Whom = (string?)step["whom"],
-            After = (long?)step["after"],
-            Before = (long?)step["before"],
-            Behind = (string?)step["behind"],
-            Limit = (int?)step["limit"],
-            Newest = (int?)step["newest"],
-            Name = (string?)step["name"],
-            Bytes = (long?)step["bytes"],
-            File = (string?)step["file"],
-            Files = step["files"]?.AsArray().Select(f => (string)f!).ToList(),
-            Users = step["users"]?.AsArray().Select(u => (string)u!).ToList(),
-        }));
+        var room = Fields
+            .Select(f => (string?)step[f.Key] is { } name ? f.Value(name) : null)
+            .FirstOrDefault(r => r is not null)
+            ?? "";
+        var command = new PendingCommand(
+            kind,
+            room,
+            ClientFrames.Body(
+                kind,
+                room,
+                new()
+                {
+                    Seq = (long?)step["seq"],
+                    Text = (string?)step["text"],
+                    Reply = (long?)step["reply"],
+                    Off = (bool?)step["off"] ?? false,
+                    Title = (string?)step["title"],
+                    Topic = (string?)step["topic"],
+                    Act = (string?)step["act"],
+                    Whom = (string?)step["whom"],
+                    After = (long?)step["after"],
+                    Before = (long?)step["before"],
+                    Behind = (string?)step["behind"],
+                    Limit = (int?)step["limit"],
+                    Newest = (int?)step["newest"],
+                    Name = (string?)step["name"],
+                    Bytes = (long?)step["bytes"],
+                    File = (string?)step["file"],
+                    Files = step["files"]?.AsArray().Select(f => (string)f!).ToList(),
+                    Users = step["users"]?.AsArray().Select(u => (string)u!).ToList(),
+                }
+            )
+        );
         _names.Add(command, (string)step["command"]!);
         return command;
     }
@@ -110,27 +143,45 @@ internal sealed class VectorRun(JsonObject script)
     {
         switch (effect)
         {
-            case ClientEffect.Send(var frame): return new() { ["send"] = JsonNode.Parse(frame) };
-            case ClientEffect.Reset(var command): return new() { ["done"] = _names[command], ["reset"] = true };
-            case ClientEffect.Deliver(var items): return new() { ["items"] = Of(items.Room, "items", VectorItems.Plain(items.Items)) };
-            case ClientEffect.EndRoom(var room): return new() { ["ended"] = Of(room.Room, "code", room.Code) };
-            case ClientEffect.Skip(var skipped): return new() { ["skipped"] = Of(skipped.Room, "after", skipped.After) };
-            case ClientEffect.Rewind(var rewound): return new() { ["rewound"] = Of(rewound.Room, "after", rewound.After) };
-            case ClientEffect.Typing(var typing): return new() { ["typing"] = Of(typing.Room, "user", typing.User) };
-            case ClientEffect.RoomsChanged: return new() { ["rooms"] = "changed" };
-            case ClientEffect.Disconnect: return new() { ["close"] = true };
-            case ClientEffect.GiveUp(var code, _): return new() { ["giveUp"] = code };
+            case ClientEffect.Send(var frame):
+                return new() { ["send"] = JsonNode.Parse(frame) };
+            case ClientEffect.Reset(var command):
+                return new() { ["done"] = _names[command], ["reset"] = true };
+            case ClientEffect.Deliver(var items):
+                return new() { ["items"] = Of(items.Room, "items", VectorItems.Plain(items.Items)) };
+            case ClientEffect.EndRoom(var room):
+                return new() { ["ended"] = Of(room.Room, "code", room.Code) };
+            case ClientEffect.Skip(var skipped):
+                return new() { ["skipped"] = Of(skipped.Room, "after", skipped.After) };
+            case ClientEffect.Rewind(var rewound):
+                return new() { ["rewound"] = Of(rewound.Room, "after", rewound.After) };
+            case ClientEffect.Typing(var typing):
+                return new() { ["typing"] = Of(typing.Room, "user", typing.User) };
+            case ClientEffect.RoomsChanged:
+                return new() { ["rooms"] = "changed" };
+            case ClientEffect.Disconnect:
+                return new() { ["close"] = true };
+            case ClientEffect.GiveUp(var code, _):
+                return new() { ["giveUp"] = code };
             case ClientEffect.Tell(ConnectionChange.Connected(var node, var resumed)):
-                return new() { ["state"] = "connected", ["node"] = node, ["resumed"] = resumed };
+                return new()
+                {
+                    ["state"] = "connected",
+                    ["node"] = node,
+                    ["resumed"] = resumed,
+                };
             case ClientEffect.Tell(var change):
                 var name = change.GetType().Name;
                 return new() { ["state"] = char.ToLowerInvariant(name[0]) + name[1..] };
             case ClientEffect.SetTimer(var after, var timer):
                 _timers.Add((_now + after, timer));
                 return new() { ["timer"] = (int)after.TotalMilliseconds };
-            case ClientEffect.Complete(var command, { Code: { } code }): return new() { ["done"] = _names[command], ["err"] = code };
-            case ClientEffect.Complete(var command, var answer): return new() { ["done"] = _names[command], ["ok"] = VectorItems.Plain(answer) };
-            default: throw new InvalidOperationException($"No rule for {effect}.");
+            case ClientEffect.Complete(var command, { Code: { } code }):
+                return new() { ["done"] = _names[command], ["err"] = code };
+            case ClientEffect.Complete(var command, var answer):
+                return new() { ["done"] = _names[command], ["ok"] = VectorItems.Plain(answer) };
+            default:
+                throw new InvalidOperationException($"No rule for {effect}.");
         }
     }
 

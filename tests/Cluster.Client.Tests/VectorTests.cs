@@ -7,9 +7,14 @@ public class VectorTests
     public static TheoryData<string, string> Scripts()
     {
         var scripts = new TheoryData<string, string>();
-        foreach (var file in Directory.GetFiles(Repository.Vectors, "*.json").Order(StringComparer.Ordinal).Where(f => !f.EndsWith("server-frames.json", StringComparison.Ordinal)))
-            foreach (var script in ScriptsOf(Path.GetFileName(file)))
-                scripts.Add(Path.GetFileName(file), (string)script!["name"]!);
+        foreach (
+            var file in Directory
+                .GetFiles(Repository.Vectors, "*.json")
+                .Order(StringComparer.Ordinal)
+                .Where(f => !f.EndsWith("server-frames.json", StringComparison.Ordinal))
+        )
+        foreach (var script in ScriptsOf(Path.GetFileName(file)))
+            scripts.Add(Path.GetFileName(file), (string)script!["name"]!);
         return scripts;
     }
 
@@ -22,7 +27,11 @@ public class VectorTests
     [Trait(Needs.Name, Needs.Program)]
     public async Task The_browser_clients_session_follows_every_script()
     {
-        var lines = await NodeScript.RunAsync("vectors.mjs", Repository.Vectors, NodeScript.Browser("actor-cluster-session.js"));
+        var lines = await NodeScript.RunAsync(
+            "vectors.mjs",
+            Repository.Vectors,
+            NodeScript.Browser("actor-cluster-session.js")
+        );
         Assert.Equal(Scripts().Count, lines.Length);
     }
 
@@ -33,11 +42,13 @@ public class VectorTests
 
     [Fact]
     [Trait(Needs.Name, Needs.Program)]
-    public async Task The_browser_client_sends_tokens_and_data() => Assert.NotEmpty(await NodeScript.RunAsync("integration.mjs"));
+    public async Task The_browser_client_sends_tokens_and_data() =>
+        Assert.NotEmpty(await NodeScript.RunAsync("integration.mjs"));
 
     [Fact]
     [Trait(Needs.Name, Needs.Program)]
-    public async Task The_chat_page_reads_again_after_a_rewind() => Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Page("chat-rooms.js")));
+    public async Task The_chat_page_reads_again_after_a_rewind() =>
+        Assert.NotEmpty(await NodeScript.RunAsync("page.mjs", NodeScript.Page("chat-rooms.js")));
 
     [Fact]
     [Trait(Needs.Name, Needs.Program)]
@@ -47,10 +58,15 @@ public class VectorTests
     [Fact]
     public void Every_server_frame_has_a_name_of_its_own_and_an_expected_code()
     {
-        var frames = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!.AsArray();
+        var frames = JsonNode
+            .Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!
+            .AsArray();
         Assert.Equal(frames.Count, frames.Select(f => (string)f!["name"]!).Distinct().Count());
-        Assert.All(frames, f => Assert.False(f!["send"] is null || string.IsNullOrEmpty((string?)f["expect"]!["code"])));
+        Assert.All(frames, f =>
+            Assert.False(f!["send"] is null || string.IsNullOrEmpty((string?)f["expect"]!["code"]))
+        );
     }
 
-    private static JsonArray ScriptsOf(string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, file)))!["scripts"]!.AsArray();
+    private static JsonArray ScriptsOf(string file) =>
+        JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, file)))!["scripts"]!.AsArray();
 }

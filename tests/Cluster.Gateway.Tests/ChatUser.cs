@@ -19,11 +19,13 @@ internal sealed class ChatUser : IAsyncDisposable
     private ChatUser(string name, ClusterClient client)
     {
         (Name, Client) = (name, client);
-        client.ItemsReceived += items => Note(() =>
-        {
-            if (!_items.TryGetValue(items.Room, out var known)) _items[items.Room] = known = [];
-            known.AddRange(items.Items);
-        });
+        client.ItemsReceived += items =>
+            Note(() =>
+            {
+                if (!_items.TryGetValue(items.Room, out var known))
+                    _items[items.Room] = known = [];
+                known.AddRange(items.Items);
+            });
         client.RoomEnded += ended => Note(() => _ended.Add(ended));
         client.ConnectionChanged += change => Note(() => _changes.Add(change));
     }
@@ -36,7 +38,8 @@ internal sealed class ChatUser : IAsyncDisposable
     {
         get
         {
-            lock (_lock) return [.. _ended];
+            lock (_lock)
+                return [.. _ended];
         }
     }
 
@@ -44,7 +47,8 @@ internal sealed class ChatUser : IAsyncDisposable
     {
         get
         {
-            lock (_lock) return [.. _changes];
+            lock (_lock)
+                return [.. _changes];
         }
     }
 
@@ -57,11 +61,16 @@ internal sealed class ChatUser : IAsyncDisposable
 
     public IReadOnlyList<RoomItem> ItemsOf(string room)
     {
-        lock (_lock) return _items.TryGetValue(room, out var items) ? [.. items] : [];
+        lock (_lock)
+            return _items.TryGetValue(room, out var items) ? [.. items] : [];
     }
 
     public Task UntilSeenAsync(string room, long seq) =>
-        UntilAsync($"item {seq} of {room}", u => u.ItemsOf(room) is { Count: > 0 } items && items[^1].Seq >= seq, u => $"items up to {u.ItemsOf(room).LastOrDefault().Seq}");
+        UntilAsync(
+            $"item {seq} of {room}",
+            u => u.ItemsOf(room) is { Count: > 0 } items && items[^1].Seq >= seq,
+            u => $"items up to {u.ItemsOf(room).LastOrDefault().Seq}"
+        );
 
     public async Task UntilAsync(string what, Func<ChatUser, bool> holds, Func<ChatUser, string> found)
     {
@@ -69,24 +78,37 @@ internal sealed class ChatUser : IAsyncDisposable
         while (true)
         {
             Task changed;
-            lock (_lock) changed = _changed.Task;
-            if (holds(this)) return;
-            try { await changed.WaitAsync(Limit - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } rest ? rest : TimeSpan.Zero); }
-            catch (TimeoutException) { Assert.Fail($"{Name}: expected {what} within {Limit.TotalSeconds} s; found {found(this)}."); }
+            lock (_lock)
+                changed = _changed.Task;
+            if (holds(this))
+                return;
+            try
+            {
+                await changed.WaitAsync(
+                    Limit - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } rest ? rest : TimeSpan.Zero
+                );
+            }
+            catch (TimeoutException)
+            {
+                Assert.Fail($"{Name}: expected {what} within {Limit.TotalSeconds} s; found {found(this)}.");
+            }
         }
     }
 
-    public Task UntilPresentAsync(string user, bool present) => Eventually.IsAsync(
-        $"{Name} finds {user} {(present ? "present" : "absent")}",
-        async () => (await Client.PresenceAsync([user])).Contains(user) == present,
-        () => present ? "absent" : "present");
+    public Task UntilPresentAsync(string user, bool present) =>
+        Eventually.IsAsync(
+            $"{Name} finds {user} {(present ? "present" : "absent")}",
+            async () => (await Client.PresenceAsync([user])).Contains(user) == present,
+            () => present ? "absent" : "present"
+        );
 
     /// <summary>Asserts that what was seen of a room is the journal from the item after <paramref name="after"/> on: in order, gapless, each once, and counted right.</summary>
     public void SawTheJournal(string room, long after, IReadOnlyList<JournalItem> journal)
     {
         var members = new SortedDictionary<long, int>();
         var count = 0;
-        foreach (var item in journal) members[item.Seq] = count += Change(item.Event);
+        foreach (var item in journal)
+            members[item.Seq] = count += Change(item.Event);
         var next = after + 1;
         foreach (var item in ItemsOf(room))
         {
@@ -95,8 +117,14 @@ internal sealed class ChatUser : IAsyncDisposable
             if (item.Kind == RoomItemKind.Digest)
             {
                 var run = journal.Where(j => j.Seq >= item.From && j.Seq <= item.Seq).Select(j => j.Event).ToList();
-                Assert.Equal((run.Count(e => e is JoinedEvent), run.Count(e => e is LeftEvent), members[item.Seq]), (item.JoinedCount, item.LeftCount, item.Members));
-                Assert.True(run.All(e => e is JoinedEvent or LeftEvent), $"The digest {item} hides something else than joins and leaves.");
+                Assert.Equal(
+                    (run.Count(e => e is JoinedEvent), run.Count(e => e is LeftEvent), members[item.Seq]),
+                    (item.JoinedCount, item.LeftCount, item.Members)
+                );
+                Assert.True(
+                    run.All(e => e is JoinedEvent or LeftEvent),
+                    $"The digest {item} hides something else than joins and leaves."
+                );
                 continue;
             }
             var happened = journal[(int)item.Seq - 1].Event;
@@ -106,12 +134,13 @@ internal sealed class ChatUser : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Client.DisposeAsync();
 
-    private static int Change(RoomEvent happened) => happened switch
-    {
-        CreatedEvent or JoinedEvent => 1,
-        LeftEvent => -1,
-        _ => 0,
-    };
+    private static int Change(RoomEvent happened) =>
+        happened switch
+        {
+            CreatedEvent or JoinedEvent => 1,
+            LeftEvent => -1,
+            _ => 0,
+        };
 
     private void Note(Action note)
     {

@@ -11,19 +11,29 @@ public sealed partial class LayerTests
     private static readonly string[] s_layers =
     [
         .. Of("Runtime", "Common Storage Events Membership Background Links Leases Standalone Controllers Lifecycle"),
-        .. Of("Core", "Persistence Sharding Entities Files Rooms Search Presence Chat Media Placement Conferences Commands Jobs Hooks"),
+        .. Of(
+            "Core",
+            "Persistence Sharding Entities Files Rooms Search Presence Chat Media Placement Conferences Commands Jobs Hooks"
+        ),
         .. Of("Core", "Notifications Backups Import Feed Legacy UserData Diagnostics Admin Setup"),
         .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Endpoints"),
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];
 
     private static readonly Lazy<Architecture> s_product = new(() =>
-        new ArchLoader().LoadAssemblies(
-            typeof(ClusterStoreExtensions).Assembly, typeof(ClusterOptions).Assembly, typeof(ClusterEndpoints).Assembly,
-            typeof(SignalR.HubClient).Assembly).Build());
+        new ArchLoader()
+            .LoadAssemblies(
+                typeof(ClusterStoreExtensions).Assembly,
+                typeof(ClusterOptions).Assembly,
+                typeof(ClusterEndpoints).Assembly,
+                typeof(SignalR.HubClient).Assembly
+            )
+            .Build()
+    );
 
     [Fact]
-    public void No_type_uses_a_later_layer() => Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));
+    public void No_type_uses_a_later_layer() =>
+        Assert.Equal("", string.Join('\n', Violations(s_product.Value, LayersOfTheSources())));
 
     [Fact]
     public void Every_type_has_a_layer()
@@ -31,8 +41,9 @@ public sealed partial class LayerTests
         var layers = LayersOfTheSources();
 
         Assert.DoesNotContain(layers, type => type.Value < 0);
-        Assert.DoesNotContain(
-            s_product.Value.Types.Select(NameOf), name => name.StartsWith("ActorCluster.", StringComparison.Ordinal) && LayerOf(name, layers) is null);
+        Assert.DoesNotContain(s_product.Value.Types.Select(NameOf), name =>
+            name.StartsWith("ActorCluster.", StringComparison.Ordinal) && LayerOf(name, layers) is null
+        );
     }
 
     [Theory]
@@ -49,27 +60,37 @@ public sealed partial class LayerTests
     }
 
     [Fact]
-    public void The_runtime_needs_no_mail_scheduler_or_journal() => Assert.DoesNotContain(
-        File.ReadLines(Path.Combine(Repository.Root, "src", "Cluster.Runtime", "packages.lock.json")),
-        line => Regex.IsMatch(line, "\"(MailKit|Quartz|linq2db|Akka.Persistence.Sql)\""));
+    public void The_runtime_needs_no_mail_scheduler_or_journal() =>
+        Assert.DoesNotContain(
+            File.ReadLines(Path.Combine(Repository.Root, "src", "Cluster.Runtime", "packages.lock.json")),
+            line => Regex.IsMatch(line, "\"(MailKit|Quartz|linq2db|Akka.Persistence.Sql)\"")
+        );
 
-    private static IEnumerable<string> Of(string project, string folders) => folders.Split(' ').Select(folder => $"Cluster.{project}/{folder}");
+    private static IEnumerable<string> Of(string project, string folders) =>
+        folders.Split(' ').Select(folder => $"Cluster.{project}/{folder}");
 
     private static List<string> Violations(Architecture architecture, Dictionary<string, int> layers) =>
-    [
-        .. (from type in architecture.Types
-            from dependency in type.Dependencies
-            from target in dependency.TargetGenericArguments.Select(argument => argument.Type).Append(dependency.Target)
-            where LayerOf(NameOf(target), layers) > LayerOf(NameOf(type), layers)
-            select $"{NameOf(type)} uses {NameOf(target)}").Distinct(),
-    ];
+        [
+            .. (
+                from type in architecture.Types
+                from dependency in type.Dependencies
+                from target in dependency
+                    .TargetGenericArguments.Select(argument => argument.Type)
+                    .Append(dependency.Target)
+                where LayerOf(NameOf(target), layers) > LayerOf(NameOf(type), layers)
+                select $"{NameOf(type)} uses {NameOf(target)}"
+            ).Distinct(),
+        ];
 
     /// <summary>A nested type belongs to the type around it.</summary>
     private static string NameOf(IType type) => type.FullName.Split('+', '`', '<', '[')[0];
 
     /// <summary>Classes that Protocol Buffers generate are known by their namespace.</summary>
     private static int? LayerOf(string type, Dictionary<string, int> layers) =>
-        layers.TryGetValue(type, out var layer) || layers.TryGetValue(type[..Math.Max(0, type.LastIndexOf('.'))], out layer) ? layer : null;
+        layers.TryGetValue(type, out var layer)
+        || layers.TryGetValue(type[..Math.Max(0, type.LastIndexOf('.'))], out layer)
+            ? layer
+            : null;
 
     private static Dictionary<string, int> LayersOfTheSources()
     {
@@ -77,14 +98,19 @@ public sealed partial class LayerTests
         var sources = Path.Combine(Repository.Root, "src");
         foreach (var project in s_layers.Select(layer => layer.Split('/')[0]).Distinct())
         {
-            foreach (var file in Directory.EnumerateFiles(Path.Combine(sources, project), "*", SearchOption.AllDirectories))
+            foreach (
+                var file in Directory.EnumerateFiles(Path.Combine(sources, project), "*", SearchOption.AllDirectories)
+            )
             {
                 var folders = Path.GetRelativePath(sources, file).Split(Path.DirectorySeparatorChar);
-                if (folders[1] is "bin" or "obj" || Path.GetExtension(file) is not (".cs" or ".proto")) continue;
+                if (folders[1] is "bin" or "obj" || Path.GetExtension(file) is not (".cs" or ".proto"))
+                    continue;
                 var (text, layer) = (File.ReadAllText(file), Array.IndexOf(s_layers, $"{folders[0]}/{folders[1]}"));
                 var space = Namespace().Match(text).Groups[1].Value;
-                if (file.EndsWith(".proto", StringComparison.Ordinal)) layers[space] = layer;
-                foreach (Match type in Declaration().Matches(text)) layers[$"{space}.{type.Groups[1].Value}"] = layer;
+                if (file.EndsWith(".proto", StringComparison.Ordinal))
+                    layers[space] = layer;
+                foreach (Match type in Declaration().Matches(text))
+                    layers[$"{space}.{type.Groups[1].Value}"] = layer;
             }
         }
         return layers;
@@ -93,7 +119,10 @@ public sealed partial class LayerTests
     [GeneratedRegex(@"^(?:namespace |option csharp_namespace = "")([\w.]+)", RegexOptions.Multiline)]
     private static partial Regex Namespace();
 
-    [GeneratedRegex(@"^(?:public|internal) (?:\w+ )*?(?:class|record struct|record|struct|interface|enum|delegate \S+) (\w+)", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^(?:public|internal) (?:\w+ )*?(?:class|record struct|record|struct|interface|enum|delegate \S+) (\w+)",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Declaration();
 }
 

@@ -16,14 +16,25 @@ internal sealed class RawClient : IAsyncDisposable
 
     public string Token => (string)Welcome!["token"]!;
 
-    public static async Task<RawClient> OpenAsync(Uri host, string? user, string? origin = null, string proxied = "", string[]? protocols = null)
+    public static async Task<RawClient> OpenAsync(
+        Uri host,
+        string? user,
+        string? origin = null,
+        string proxied = "",
+        string[]? protocols = null
+    )
     {
         var client = new RawClient();
-        foreach (var protocol in protocols ?? []) client._socket.Options.AddSubProtocol(protocol);
-        if (origin is not null) client._socket.Options.SetRequestHeader("Origin", origin);
-        if (proxied.Length > 0) client._socket.Options.SetRequestHeader("Host", proxied);
+        foreach (var protocol in protocols ?? [])
+            client._socket.Options.AddSubProtocol(protocol);
+        if (origin is not null)
+            client._socket.Options.SetRequestHeader("Origin", origin);
+        if (proxied.Length > 0)
+            client._socket.Options.SetRequestHeader("Host", proxied);
         var query = user is null ? "" : $"?user={Uri.EscapeDataString(user)}";
-        await client._socket.ConnectAsync(new Uri($"ws://{host.Authority}/ws{query}"), CancellationToken.None).WaitAsync(Limit);
+        await client
+            ._socket.ConnectAsync(new Uri($"ws://{host.Authority}/ws{query}"), CancellationToken.None)
+            .WaitAsync(Limit);
         return client;
     }
 
@@ -39,7 +50,9 @@ internal sealed class RawClient : IAsyncDisposable
     public Task SendAsync(string text) => SendAsync(Encoding.UTF8.GetBytes(text));
 
     public Task SendAsync(byte[] bytes) =>
-        _socket.SendAsync(bytes, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None).WaitAsync(Limit);
+        _socket
+            .SendAsync(bytes, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None)
+            .WaitAsync(Limit);
 
     /// <summary>The next frame; null when the server closes or the connection is gone.</summary>
     public async Task<JsonObject?> NextAsync()
@@ -52,9 +65,11 @@ internal sealed class RawClient : IAsyncDisposable
             while (true)
             {
                 var received = await _socket.ReceiveAsync(buffer.AsMemory(), limit.Token);
-                if (received.MessageType == WebSocketMessageType.Close) return null;
+                if (received.MessageType == WebSocketMessageType.Close)
+                    return null;
                 text.Write(buffer, 0, received.Count);
-                if (received.EndOfMessage) return JsonNode.Parse(text.ToArray())!.AsObject();
+                if (received.EndOfMessage)
+                    return JsonNode.Parse(text.ToArray())!.AsObject();
             }
         }
         catch (WebSocketException)
@@ -84,7 +99,8 @@ internal sealed class RawClient : IAsyncDisposable
         {
             var frame = await NextAsync();
             Assert.True(frame is not null, $"Expected the answer of command {id}; found the end of the connection.");
-            if ((string?)frame["op"] is "ok" or "err" && (long)frame["id"]! == id) return frame;
+            if ((string?)frame["op"] is "ok" or "err" && (long)frame["id"]! == id)
+                return frame;
         }
     }
 
@@ -92,14 +108,17 @@ internal sealed class RawClient : IAsyncDisposable
     public async Task<List<JsonObject>> RestAsync()
     {
         var frames = new List<JsonObject>();
-        while (await NextAsync() is { } frame) frames.Add(frame);
+        while (await NextAsync() is { } frame)
+            frames.Add(frame);
         return frames;
     }
 
     public async ValueTask DisposeAsync()
     {
         if (_socket.State == WebSocketState.Open)
-            await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _socket
+                .CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _socket.Dispose();
     }
 }

@@ -10,7 +10,10 @@ internal static class Repository
     private static string Find()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
-            if (File.Exists(Path.Combine(folder.FullName, "ActorCluster.sln"))) return folder.FullName;
-        throw new DirectoryNotFoundException($"No folder above {AppContext.BaseDirectory} holds ActorCluster.sln; run the tests inside the repository.");
+            if (File.Exists(Path.Combine(folder.FullName, "ActorCluster.sln")))
+                return folder.FullName;
+        throw new DirectoryNotFoundException(
+            $"No folder above {AppContext.BaseDirectory} holds ActorCluster.sln; run the tests inside the repository."
+        );
     }
 }

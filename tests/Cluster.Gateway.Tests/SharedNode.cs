@@ -16,7 +16,10 @@ public sealed class SharedNode : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _node = await TestNode.StartAsync();
-        (_node.Host.Origins, _node.Host.PageUrls) = (["https://pages.example.com"], ["http://gone.example:8080", $"{_node.Url}"]);
+        (_node.Host.Origins, _node.Host.PageUrls) = (
+            ["https://pages.example.com"],
+            ["http://gone.example:8080", $"{_node.Url}"]
+        );
     }
 
     public ValueTask DisposeAsync() => _node?.DisposeAsync() ?? ValueTask.CompletedTask;

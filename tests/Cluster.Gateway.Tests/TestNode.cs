@@ -36,20 +36,32 @@ internal sealed class TestNode : IAsyncDisposable
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         // As AddClusterGateway does, but for the node.
-        builder.Services.AddSingleton<IChatHost>(host).AddSingleton<IGatewayNode>(host).AddSingleton<TimeProvider>(host.Time).AddSingleton<IRoomFiles>(host.Cluster.Files);
-        builder.Services.AddSingleton<ClusterGateway>().AddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
+        builder
+            .Services.AddSingleton<IChatHost>(host)
+            .AddSingleton<IGatewayNode>(host)
+            .AddSingleton<TimeProvider>(host.Time)
+            .AddSingleton<IRoomFiles>(host.Cluster.Files);
+        builder
+            .Services.AddSingleton<ClusterGateway>()
+            .AddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
         builder.Services.AddSingleton<IStartupFilter, HandshakeFilter>();
-        if (policy is not null) builder.Services.AddSingleton(policy).AddSingleton(new OptionsFeature(null!, new ClusterOptions(), "Cluster", []));
+        if (policy is not null)
+            builder
+                .Services.AddSingleton(policy)
+                .AddSingleton(new OptionsFeature(null!, new ClusterOptions(), "Cluster", []));
         var app = builder.Build();
         app.UseWebSockets();
-        app.Use((context, next) =>
-        {
-            if (context.Request.Query["user"].ToString() is { Length: > 0 } user)
-                context.User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, user)], "query"));
-            if (!context.Request.Query["user"].Equals("unchecked")) return next(context);
-            context.Response.StatusCode = 401;
-            return Task.CompletedTask;
-        });
+        app.Use(
+            (context, next) =>
+            {
+                if (context.Request.Query["user"].ToString() is { Length: > 0 } user)
+                    context.User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, user)], "query"));
+                if (!context.Request.Query["user"].Equals("unchecked"))
+                    return next(context);
+                context.Response.StatusCode = 401;
+                return Task.CompletedTask;
+            }
+        );
         app.MapClusterGateway("/ws");
         app.MapClusterHealth();
         app.MapClusterStatus();

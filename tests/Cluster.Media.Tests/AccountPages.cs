@@ -54,11 +54,15 @@ internal static class AccountPages
         await phone.ReadsAsync("#found-facts", "Aucun résultat");
 
         await taro.FillAsync("#password", given);
-        foreach (var field in (string[])["#new-password", "#repeated"]) await taro.FillAsync(field, Chosen);
+        foreach (var field in (string[])["#new-password", "#repeated"])
+            await taro.FillAsync(field, Chosen);
         await taro.PressAsync("#repeated", "Enter");
         await phone.ReadsAsync("#connection", "Se reconnecter");
 
-        await admin.Locator("#users li", new() { HasText = "taro" }).GetByRole(AriaRole.Button, new() { Name = "Sperren" }).ClickAsync();
+        await admin
+            .Locator("#users li", new() { HasText = "taro" })
+            .GetByRole(AriaRole.Button, new() { Name = "Sperren" })
+            .ClickAsync();
         await admin.AgreeAsync();
         await admin.ReadsAsync("#users", "gesperrt");
         await taro.ReloadAsync();
@@ -67,7 +71,9 @@ internal static class AccountPages
         await Expect(taro.Locator("html")).ToHaveAttributeAsync("lang", "ja");
         await ExportAndEraseAsync(admin);
         await Expect(ann.Line("Thank you")).ToHaveCountAsync(0);
-        Console.WriteLine("an account is made, renamed, given a password, locked and erased, in German, French and Japanese");
+        Console.WriteLine(
+            "an account is made, renamed, given a password, locked and erased, in German, French and Japanese"
+        );
     }
 
     private static async Task ExportAndEraseAsync(IPage admin)
@@ -75,8 +81,9 @@ internal static class AccountPages
         var account = admin.Locator("#users li", new() { HasText = "taro" });
         var export = await admin.RunAndWaitForDownloadAsync(() => account.GetByText("Daten exportieren").ClickAsync());
         using (var zip = await ZipFile.OpenReadAsync(await export.PathAsync()))
-            Assert.Contains(
-                zip.Entries, entry => new StreamReader(entry.Open()).ReadToEnd().Contains("Thank you", StringComparison.Ordinal));
+            Assert.Contains(zip.Entries, entry =>
+                new StreamReader(entry.Open()).ReadToEnd().Contains("Thank you", StringComparison.Ordinal)
+            );
         await account.GetByText("Daten löschen").ClickAsync();
         await admin.AgreeAsync();
         await Expect(admin.Locator("#notice")).ToContainTextAsync("sind gelöscht", new() { Timeout = 30_000 });

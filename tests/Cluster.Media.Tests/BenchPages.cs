@@ -37,7 +37,11 @@ internal sealed class BenchPages
         var name = (string?)frame["cmd"];
         return name switch
         {
-            null => [$"hello {FieldsOf(frame)}", .. frame["rooms"]!.AsArray().Select(room => $"resume {FieldsOf(room!.AsObject())}")],
+            null =>
+            [
+                $"hello {FieldsOf(frame)}",
+                .. frame["rooms"]!.AsArray().Select(room => $"resume {FieldsOf(room!.AsObject())}"),
+            ],
 
             // The page asks once, when it is loaded.
             "directory" or "blocked" => [],
@@ -47,30 +51,39 @@ internal sealed class BenchPages
             _ => [$"{name} {FieldsOf(frame)}"],
         };
 
-        static string FieldsOf(JsonObject fields) => string.Join(' ', fields
-            .Where(field => field.Key is not ("op" or "id" or "cmd"))
-            .Select(field => field.Key switch
-            {
-                "room" => $"room={field.Value!.ToString().Split('-')[0]}",
-                "limit" or "newest" or "reads" => $"{field.Key}={field.Value}",
-                var key => key,
-            })
-            .Order(StringComparer.Ordinal));
+        static string FieldsOf(JsonObject fields) =>
+            string.Join(
+                ' ',
+                fields
+                    .Where(field => field.Key is not ("op" or "id" or "cmd"))
+                    .Select(field =>
+                        field.Key switch
+                        {
+                            "room" => $"room={field.Value!.ToString().Split('-')[0]}",
+                            "limit" or "newest" or "reads" => $"{field.Key}={field.Value}",
+                            var key => key,
+                        }
+                    )
+                    .Order(StringComparer.Ordinal)
+            );
     }
 
-    private static List<string> Sorted(IEnumerable<string> frames) => [.. frames.SelectMany(ShapesOf).Order(StringComparer.Ordinal)];
+    private static List<string> Sorted(IEnumerable<string> frames) =>
+        [.. frames.SelectMany(ShapesOf).Order(StringComparer.Ordinal)];
 
     /// <summary>Each user has rooms of their own, so that neither sees what the other one sends.</summary>
     private static async Task PrepareAsync(ClusterClient colleague, Uri node, string user)
     {
         await using var client = new ClusterClient(new() { Hosts = [node], User = user });
         await client.ConnectAsync();
-        await Task.WhenAll(s_rooms.Select(async room =>
-        {
-            await colleague.JoinAsync($"{room}-{user}");
-            await client.JoinAsync($"{room}-{user}");
-            await colleague.SayAsync($"{room}-{user}", "unread");
-        }));
+        await Task.WhenAll(
+            s_rooms.Select(async room =>
+            {
+                await colleague.JoinAsync($"{room}-{user}");
+                await client.JoinAsync($"{room}-{user}");
+                await colleague.SayAsync($"{room}-{user}", "unread");
+            })
+        );
     }
 
     private async Task CompareAsync(IBrowser browser)
@@ -83,7 +96,9 @@ internal sealed class BenchPages
         await using var context = await browser.NewContextAsync();
         var page = await context.NewPageAsync();
         page.WebSocket += (_, socket) => socket.FrameSent += (_, frame) => _ofPage.Enqueue(frame.Text!);
-        await page.AddInitScriptAsync("WebSocket = class extends WebSocket { constructor(...all) { super(...all); window.socket = this; } };");
+        await page.AddInitScriptAsync(
+            "WebSocket = class extends WebSocket { constructor(...all) { super(...all); window.socket = this; } };"
+        );
         using var bench = new Device(PageKind.Present, "bench", ["bench"], [node], 0) { Sent = _ofBench.Enqueue };
 
         await page.GotoAsync($"{node}?user=browser");
@@ -105,7 +120,9 @@ internal sealed class BenchPages
 
         await page.EvaluateAsync("socket.close()");
         bench.Reconnect();
-        await AgreeAsync("a reconnect", () => Sorted(_ofPage).Count(shape => shape.StartsWith("hello", StringComparison.Ordinal)) == 2);
+        await AgreeAsync("a reconnect", () =>
+            Sorted(_ofPage).Count(shape => shape.StartsWith("hello", StringComparison.Ordinal)) == 2
+        );
         await OpenAsync("board");
         Console.WriteLine("the bench's clients send what the page sends");
 
@@ -126,11 +143,16 @@ internal sealed class BenchPages
         async Task AgreeAsync(string step, Func<bool>? isDone = null)
         {
             var began = _clock.Elapsed;
-            while (isDone?.Invoke() == false || !bench.Use(model => model.IsSettled) || !Sorted(_ofPage).SequenceEqual(Sorted(_ofBench)))
+            while (
+                isDone?.Invoke() == false
+                || !bench.Use(model => model.IsSettled)
+                || !Sorted(_ofPage).SequenceEqual(Sorted(_ofBench))
+            )
             {
                 Assert.True(
                     _clock.Elapsed - began < s_patience,
-                    $"After {step}, the page has sent\n{string.Join('\n', Sorted(_ofPage))}\nand the bench\n{string.Join('\n', Sorted(_ofBench))}");
+                    $"After {step}, the page has sent\n{string.Join('\n', Sorted(_ofPage))}\nand the bench\n{string.Join('\n', Sorted(_ofBench))}"
+                );
                 await Task.Delay(20);
                 bench.Use(model => model.Tick(_clock.ElapsedMilliseconds));
             }

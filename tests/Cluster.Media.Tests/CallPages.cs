@@ -18,7 +18,10 @@ internal static class CallPages
     public static async Task<int> RunAsync(string? photos)
     {
         await using var nodes = new SampleNodes(1, withMedia: true);
-        string[] arguments = [.. Meeting.Arguments.Where(argument => !argument.StartsWith("--autoplay", StringComparison.Ordinal))];
+        string[] arguments =
+        [
+            .. Meeting.Arguments.Where(argument => !argument.StartsWith("--autoplay", StringComparison.Ordinal)),
+        ];
         return await nodes.BrowseAsync(arguments, async browser =>
         {
             if (photos is not null)
@@ -36,10 +39,11 @@ internal static class CallPages
         });
     }
 
-    private static string Denying(string kind, string error) => $$"""
-        const ask = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
-        navigator.mediaDevices.getUserMedia = wanted => wanted.{{kind}} ? Promise.reject(new DOMException('No.', '{{error}}')) : ask(wanted);
-        """;
+    private static string Denying(string kind, string error) =>
+        $$"""
+            const ask = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+            navigator.mediaDevices.getUserMedia = wanted => wanted.{{kind}} ? Promise.reject(new DOMException('No.', '{{error}}')) : ask(wanted);
+            """;
 
     private static async Task<IPage> PreviewAsync(IBrowser browser)
     {
@@ -50,7 +54,10 @@ internal static class CallPages
         await Expect(ann.Locator("#mirror")).ToBeVisibleAsync();
         Assert.Equal(AddressOf(0, "ann", Name), ann.Url);
         await ann.ClickAsync("#try-camera");
-        await ann.SelectOptionAsync("#preview-devices-audioinput", new SelectOptionValue { Label = "Fake Audio Input 2" });
+        await ann.SelectOptionAsync(
+            "#preview-devices-audioinput",
+            new SelectOptionValue { Label = "Fake Audio Input 2" }
+        );
         await ann.ReloadAsync();
         await Expect(ann.Locator("#preview-devices-audioinput option:checked")).ToHaveTextAsync("Fake Audio Input 2");
         await Expect(ann.Locator("#no-picture")).ToBeVisibleAsync();
@@ -63,19 +70,27 @@ internal static class CallPages
     /// <summary>A click on Join lets Chromium play sound, so the page is told that it does not, as by a stricter browser.</summary>
     private static async Task<IPage> ComeWithoutMicrophoneAsync(IBrowser browser, IPage ann)
     {
-        var bob = await browser.OpenCallAsync(AddressOf(0, "bob", Name), Denying("audio", "NotAllowedError") + """
-            const play = HTMLMediaElement.prototype.play;
-            HTMLMediaElement.prototype.play = function () {
-              if (this.localName !== 'audio' || window.event?.type === 'click') return play.call(this);
-              this.autoplay = false;
-              return Promise.reject(new DOMException('No.', 'NotAllowedError'));
-            };
-            """);
+        var bob = await browser.OpenCallAsync(
+            AddressOf(0, "bob", Name),
+            Denying("audio", "NotAllowedError")
+                + """
+                const play = HTMLMediaElement.prototype.play;
+                HTMLMediaElement.prototype.play = function () {
+                  if (this.localName !== 'audio' || window.event?.type === 'click') return play.call(this);
+                  this.autoplay = false;
+                  return Promise.reject(new DOMException('No.', 'NotAllowedError'));
+                };
+                """
+        );
         await bob.ReadsAsync("#notice", "The microphone is blocked");
         await bob.JoinCallAsync();
         await ann.SeesAsync("bob");
-        Assert.True((await ann.Picture("bob").BoundingBoxAsync())!.Width > 900, "The other of two does not have the stage.");
-        await Expect(bob.Locator("audio[data-user=ann]")).ToHaveJSPropertyAsync("paused", true, new() { Timeout = 15_000 });
+        Assert.True(
+            (await ann.Picture("bob").BoundingBoxAsync())!.Width > 900,
+            "The other of two does not have the stage."
+        );
+        await Expect(bob.Locator("audio[data-user=ann]"))
+            .ToHaveJSPropertyAsync("paused", true, new() { Timeout = 15_000 });
         await bob.ClickAsync("#unblock");
         await Expect(bob.Locator("audio[data-user=ann]")).ToHaveJSPropertyAsync("paused", false);
         Console.WriteLine("somebody without a microphone is seen, and is told that the sound is blocked");
@@ -84,7 +99,10 @@ internal static class CallPages
 
     private static async Task UnplugAsync(IPage bob, IPage ann)
     {
-        await bob.Picture("bob").EvaluateAsync("video => { const [track] = video.srcObject.getTracks(); track.stop(); track.dispatchEvent(new Event('ended')); }");
+        await bob.Picture("bob")
+            .EvaluateAsync(
+                "video => { const [track] = video.srcObject.getTracks(); track.stop(); track.dispatchEvent(new Event('ended')); }"
+            );
         await bob.ReadsAsync("#notice", "The camera was disconnected");
         await Expect(ann.Picture("bob")).ToHaveCountAsync(0);
         await bob.GetByLabel("Turn the camera on").Last.ClickAsync();
@@ -97,11 +115,16 @@ internal static class CallPages
     {
         await ann.ClickAsync("#screen");
         await bob.SeesAsync("ann", "screen");
-        Assert.True((await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width > 900, "The screen does not have the stage.");
+        Assert.True(
+            (await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width > 900,
+            "The screen does not have the stage."
+        );
         await bob.SetViewportSizeAsync(390, 800);
         await UntilAsync(
             "the screen fills a phone",
-            async () => (await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width, width => width is > 350 and < 390);
+            async () => (await bob.Picture("ann", "screen").BoundingBoxAsync())!.Width,
+            width => width is > 350 and < 390
+        );
         await bob.ClickAsync("#show-chat");
         await bob.SayAsync("Can you **zoom** in?");
         await bob.ReadsAsync("#messages strong", "zoom");
@@ -130,7 +153,9 @@ internal static class CallPages
         await ann.SetViewportSizeAsync(740, 360);
         await UntilAsync(
             "a phone on its side has pictures",
-            async () => (await ann.Locator("#people").BoundingBoxAsync())!.Height, height => height > 150);
+            async () => (await ann.Locator("#people").BoundingBoxAsync())!.Height,
+            height => height > 150
+        );
         await ann.SetViewportSizeAsync(1_280, 800);
         await ann.GetByText("Let in").ClickAsync();
         await Expect(ann.Locator("audio[data-user^='<b>Kim']")).ToBeAttachedAsync(new() { Timeout = 20_000 });
@@ -167,7 +192,10 @@ internal static class CallPages
         await page.SelectOptionAsync("#call-devices-audioinput", new SelectOptionValue { Label = label });
         await page.Keyboard.PressAsync("Escape");
         await UntilAsync(
-            $"{label} is sent", () => page.EvaluateAsync<string>(SentAudio), sent => sent == $"{label} {(isOn ? "on" : "off")}");
+            $"{label} is sent",
+            () => page.EvaluateAsync<string>(SentAudio),
+            sent => sent == $"{label} {(isOn ? "on" : "off")}"
+        );
     }
 
     private static async Task MeetAgainAsync(IPage ann, IPage bob)
@@ -178,7 +206,8 @@ internal static class CallPages
         await Expect(bob.Locator("#conference")).ToBeVisibleAsync();
         await ann.AgreeAsync();
         await bob.ReadsAsync("#over-title", "has ended");
-        foreach (var page in (IPage[])[ann, bob]) await Expect(page.Locator("#last-chat strong")).ToBeInViewportAsync();
+        foreach (var page in (IPage[])[ann, bob])
+            await Expect(page.Locator("#last-chat strong")).ToBeInViewportAsync();
         await bob.ClickAsync("#rejoin");
         await bob.ClickAsync("#join");
         await bob.ReadsAsync("#waits", "until a host starts the next one");

@@ -49,19 +49,35 @@ internal static class CallPhotos
     {
         List<IPage> pages = [];
         foreach (var (name, look) in s_team)
-            pages.Add(await (await browser.OpenCallAsync(AddressOf(0, name, "Launch review"), $"const look = [{look}];{Drawings}")).JoinCallAsync());
+            pages.Add(
+                await (
+                    await browser.OpenCallAsync(
+                        AddressOf(0, name, "Launch review"),
+                        $"const look = [{look}];{Drawings}"
+                    )
+                ).JoinCallAsync()
+            );
         var (mara, amir, zoe, jonas) = (pages[0], pages[1], pages[2], pages[3]);
         await zoe.ClickAsync("#screen");
         await jonas.ClickAsync("#hand");
-        foreach (var page in (IPage[])[amir, jonas]) await page.ClickAsync("#mute");
-        foreach (var (page, text) in new[] { (amir, "Testing is **on schedule** 🎉"), (jonas, "資料はあとで共有します。"), (mara, "Then we release on Thursday.") })
+        foreach (var page in (IPage[])[amir, jonas])
+            await page.ClickAsync("#mute");
+        foreach (
+            var (page, text) in new[]
+            {
+                (amir, "Testing is **on schedule** 🎉"),
+                (jonas, "資料はあとで共有します。"),
+                (mara, "Then we release on Thursday."),
+            }
+        )
         {
             await page.ClickAsync("#show-chat");
             await page.SayAsync(text);
         }
         await mara.SetViewportSizeAsync(1_440, 680);
         await mara.SeesAsync("Zoë", "screen");
-        foreach (var (name, _) in s_team) await mara.SeesAsync(name);
+        foreach (var (name, _) in s_team)
+            await mara.SeesAsync(name);
         await Task.Delay(TimeSpan.FromSeconds(12)); // The encoders sharpen their pictures.
         await mara.ScreenshotAsync(new() { Path = Path.Combine(folder, "conference.png") });
         await mara.ClickAsync("#show-chat");

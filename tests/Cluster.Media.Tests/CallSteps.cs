@@ -41,7 +41,14 @@ internal static class CallSteps
     /// <param name="script">Runs before the page's own.</param>
     public static async Task<IPage> OpenCallAsync(this IBrowser browser, string address, string script = "")
     {
-        var page = await (await browser.NewContextAsync(new() { ViewportSize = new() { Width = 1_280, Height = 800 } })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(
+                new()
+                {
+                    ViewportSize = new() { Width = 1_280, Height = 800 },
+                }
+            )
+        ).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{address}: {error}");
         await page.AddInitScriptAsync(Watch + script);
         await page.GotoAsync(address);
@@ -55,7 +62,8 @@ internal static class CallSteps
         return page;
     }
 
-    public static ILocator Picture(this IPage page, string user, string kind = "camera") => page.Locator($"video[data-user^='{user}'][data-kind={kind}]");
+    public static ILocator Picture(this IPage page, string user, string kind = "camera") =>
+        page.Locator($"video[data-user^='{user}'][data-kind={kind}]");
 
     public static Task SeesAsync(this IPage page, string user, string kind = "camera") =>
         Expect(page.Picture(user, kind)).ToBeVisibleAsync(ChatSteps.Within(20));
@@ -72,12 +80,19 @@ internal static class CallSteps
     }
 
     /// <summary>Polls something that the browser's own waits cannot.</summary>
-    public static async Task UntilAsync(string what, Func<Task<bool>> holds, int seconds = 30, Func<object?>? found = null)
+    public static async Task UntilAsync(
+        string what,
+        Func<Task<bool>> holds,
+        int seconds = 30,
+        Func<object?>? found = null
+    )
     {
         for (var watch = System.Diagnostics.Stopwatch.StartNew(); !await holds(); await Task.Delay(100))
         {
             if (watch.Elapsed.TotalSeconds > seconds)
-                throw new TimeoutException($"Not within {seconds} s: {what}{(found is null ? "" : $". Found: {found()}")}");
+                throw new TimeoutException(
+                    $"Not within {seconds} s: {what}{(found is null ? "" : $". Found: {found()}")}"
+                );
         }
     }
 }

@@ -13,10 +13,19 @@ internal static class CentrePages
     public static async Task<int> RunAsync(string? photos)
     {
         await using var nodes = new SampleNodes(
-            2, withMedia: false,
-            "--Cluster:Descriptions:node1", "Tokyo, rack 4", "--Cluster:Descriptions:node2", photos is null ? Markup : "Osaka",
-            "--Cluster:Webhooks:crm:Url", $"{SampleNodes.UrlOf(0)}/no-receiver", "--Cluster:Webhooks:crm:Secret", "a secret of its own",
-            "--Cluster:Webhooks:crm:Events", "message.sent");
+            2,
+            withMedia: false,
+            "--Cluster:Descriptions:node1",
+            "Tokyo, rack 4",
+            "--Cluster:Descriptions:node2",
+            photos is null ? Markup : "Osaka",
+            "--Cluster:Webhooks:crm:Url",
+            $"{SampleNodes.UrlOf(0)}/no-receiver",
+            "--Cluster:Webhooks:crm:Secret",
+            "a secret of its own",
+            "--Cluster:Webhooks:crm:Events",
+            "message.sent"
+        );
         return await nodes.BrowseAsync(["--disable-gpu"], async browser =>
         {
             await OperateAsync(nodes, await browser.NewPageAsync(), photos);
@@ -25,14 +34,19 @@ internal static class CentrePages
     }
 
     public static ILocator Row(this IPage page, string table, params string[] texts) =>
-        texts.Aggregate(page.Locator($"[data-rows={table}] tbody tr"), (rows, text) => rows.Filter(new() { HasText = text })).First;
+        texts
+            .Aggregate(page.Locator($"[data-rows={table}] tbody tr"), (rows, text) =>
+                rows.Filter(new() { HasText = text })
+            )
+            .First;
 
     private static async Task OperateAsync(SampleNodes nodes, IPage page, string? photos)
     {
         await using (var client = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "ann" }))
         {
             await client.ConnectAsync();
-            foreach (var room in Enumerable.Range(0, 12).Select(i => $"team-{i}").Append(Markup)) await client.JoinAsync(room);
+            foreach (var room in Enumerable.Range(0, 12).Select(i => $"team-{i}").Append(Markup))
+                await client.JoinAsync(room);
         }
         var errors = new List<string>();
         page.PageError += (_, error) => errors.Add(error);
@@ -83,7 +97,8 @@ internal static class CentrePages
         await page.Row("nodes", "node2", "✗ out").WaitForAsync();
         await page.Row("controllers", "node2 is down: its process has ended").WaitForAsync();
         await page.LooksGoodAsync("nodes");
-        if (photos is not null) await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
+        if (photos is not null)
+            await page.Locator("body").ScreenshotAsync(new() { Path = Path.Combine(photos, "centre.png") });
         await page.ClickAsync("#parts >> text=Events");
         await page.Row("decisions", "node2 is lost", "keep-majority").WaitForAsync();
 
@@ -94,12 +109,14 @@ internal static class CentrePages
         await page.CloseAsync();
     }
 
-    private static Task BeginAsync(ILocator row, string deed) => row.GetByRole(AriaRole.Button, new() { Name = deed }).ClickAsync();
+    private static Task BeginAsync(ILocator row, string deed) =>
+        row.GetByRole(AriaRole.Button, new() { Name = deed }).ClickAsync();
 
     private static async Task ActAsync(ILocator row, string deed, string? value = null)
     {
         await BeginAsync(row, deed);
-        if (value is not null) await row.Page.Locator("#field > *").EvaluateAsync("(field, value) => field.value = value", value);
+        if (value is not null)
+            await row.Page.Locator("#field > *").EvaluateAsync("(field, value) => field.value = value", value);
         await row.Page.ClickAsync("#yes");
     }
 }

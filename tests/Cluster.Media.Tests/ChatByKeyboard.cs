@@ -82,7 +82,8 @@ internal static class ChatByKeyboard
         {
             await page.Keyboard.PressAsync(back ? "Shift+Tab" : "Tab");
             var here = await page.EvaluateAsync<string>(Focused);
-            if (here.Contains(name, StringComparison.Ordinal)) return;
+            if (here.Contains(name, StringComparison.Ordinal))
+                return;
             passed.Add(here);
         }
         Assert.Fail($"Tab does not come to '{name}', but to: {string.Join("; ", passed)}");

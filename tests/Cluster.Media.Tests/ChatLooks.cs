@@ -13,12 +13,28 @@ internal static class ChatLooks
           .flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`))
         """;
 
-    private static readonly string[] s_controls = ["button", "link", "textbox", "searchbox", "combobox", "checkbox", "dialog", "DisclosureTriangle", "list", "navigation", "region", "complementary"];
+    private static readonly string[] s_controls =
+    [
+        "button",
+        "link",
+        "textbox",
+        "searchbox",
+        "combobox",
+        "checkbox",
+        "dialog",
+        "DisclosureTriangle",
+        "list",
+        "navigation",
+        "region",
+        "complementary",
+    ];
 
     private static readonly string s_looks = ReadLooks();
 
     /// <summary>Installed by tests/browser/run.sh.</summary>
-    private static readonly string s_axe = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../../node_modules/axe-core/axe.min.js"));
+    private static readonly string s_axe = File.ReadAllText(
+        Path.Combine(AppContext.BaseDirectory, "../../../../../node_modules/axe-core/axe.min.js")
+    );
 
     /// <param name="page">As it is now.</param>
     /// <param name="what">What it shows.</param>
@@ -33,7 +49,11 @@ internal static class ChatLooks
             foreach (var scheme in new[] { ColorScheme.Dark, ColorScheme.Light })
             {
                 await page.EmulateMediaAsync(new() { ColorScheme = scheme });
-                string[] found = [.. await page.EvaluateAsync<string[]>(s_looks), .. await page.EvaluateAsync<string[]>(SeriousFindings)];
+                string[] found =
+                [
+                    .. await page.EvaluateAsync<string[]>(s_looks),
+                    .. await page.EvaluateAsync<string[]>(SeriousFindings),
+                ];
                 faults.AddRange(found.Select(fault => $"{what}, {width} px, {scheme}: {fault}"));
                 if (Environment.GetEnvironmentVariable("PAGE_PHOTOS") is { Length: > 0 } folder)
                     await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{what} {width} {scheme}.png") });
@@ -41,14 +61,23 @@ internal static class ChatLooks
         }
         var session = await page.Context.NewCDPSessionAsync(page);
         var tree = (await session.SendAsync("Accessibility.getFullAXTree"))!.Value.GetProperty("nodes");
-        faults.AddRange(tree.EnumerateArray().Where(IsNameless).Select(node => $"{what}: a {Value(node, "role")} has no name"));
+        faults.AddRange(
+            tree.EnumerateArray().Where(IsNameless).Select(node => $"{what}: a {Value(node, "role")} has no name")
+        );
         await session.DetachAsync();
-        if (faults.Count > 0) Assert.Fail(string.Join('\n', faults));
+        if (faults.Count > 0)
+            Assert.Fail(string.Join('\n', faults));
     }
 
-    private static bool IsNameless(JsonElement node) => !node.GetProperty("ignored").GetBoolean() && s_controls.Contains(Value(node, "role")) && string.IsNullOrWhiteSpace(Value(node, "name"));
+    private static bool IsNameless(JsonElement node) =>
+        !node.GetProperty("ignored").GetBoolean()
+        && s_controls.Contains(Value(node, "role"))
+        && string.IsNullOrWhiteSpace(Value(node, "name"));
 
-    private static string? Value(JsonElement node, string property) => node.TryGetProperty(property, out var found) && found.TryGetProperty("value", out var value) ? value.ToString() : null;
+    private static string? Value(JsonElement node, string property) =>
+        node.TryGetProperty(property, out var found) && found.TryGetProperty("value", out var value)
+            ? value.ToString()
+            : null;
 
     private static string ReadLooks()
     {

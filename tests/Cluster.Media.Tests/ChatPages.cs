@@ -9,7 +9,8 @@ namespace ActorCluster.Media.Tests;
 /// <summary>People chat on the sample's page, on two nodes. Prints a line for each thing that was seen.</summary>
 internal static class ChatPages
 {
-    private const string Picture = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="; // One point.
+    private const string Picture =
+        "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="; // One point.
 
     /// <param name="photos">Folder for pictures of the page; null: none are taken.</param>
     /// <returns>0 where all went as it should.</returns>
@@ -18,7 +19,8 @@ internal static class ChatPages
         await using var nodes = new SampleNodes(2, withMedia: false);
         return await nodes.BrowseAsync([], async browser =>
         {
-            if (photos is not null) await ChatPhotos.TakeAsync(browser, photos);
+            if (photos is not null)
+                await ChatPhotos.TakeAsync(browser, photos);
             var (ann, bob) = (await browser.OpenChatAsync(0, "ann"), await browser.OpenChatAsync(1, "bob"));
             await TalkAsync(ann, bob);
             await ChangeAsync(ann, bob);
@@ -96,30 +98,52 @@ internal static class ChatPages
     {
         var (picture, notes) = (Convert.FromBase64String(Picture), Encoding.UTF8.GetBytes("<script>alert(1)</script>"));
         await ann.FillAsync("#text", "Our plan");
-        await ann.SetInputFilesAsync("#log input[type=file]", (FilePayload[])
-        [
-            new() { Name = "plan.png", MimeType = "image/png", Buffer = picture },
-            new() { Name = "notes <b>.html", MimeType = "text/html", Buffer = notes },
-        ]);
+        await ann.SetInputFilesAsync(
+            "#log input[type=file]",
+            (FilePayload[])
+                [
+                    new()
+                    {
+                        Name = "plan.png",
+                        MimeType = "image/png",
+                        Buffer = picture,
+                    },
+                    new()
+                    {
+                        Name = "notes <b>.html",
+                        MimeType = "text/html",
+                        Buffer = notes,
+                    },
+                ]
+        );
         await Expect(ann.Locator("#log .chip")).ToHaveCountAsync(2);
         await ann.PressAsync("#text", "Enter");
         var line = bob.Line("Our plan");
         await Expect(line.Locator(".file:has-text('plan.png') img")).ToHaveJSPropertyAsync("naturalWidth", 1);
-        var saved = await bob.RunAndWaitForDownloadAsync(() => line.GetByRole(AriaRole.Button, new() { Name = "notes <b>.html" }).ClickAsync());
-        if (!(await File.ReadAllBytesAsync(await saved.PathAsync())).SequenceEqual(notes)) throw new PlaywrightException($"{saved.SuggestedFilename} is not what ann sent.");
+        var saved = await bob.RunAndWaitForDownloadAsync(() =>
+            line.GetByRole(AriaRole.Button, new() { Name = "notes <b>.html" }).ClickAsync()
+        );
+        if (!(await File.ReadAllBytesAsync(await saved.PathAsync())).SequenceEqual(notes))
+            throw new PlaywrightException($"{saved.SuggestedFilename} is not what ann sent.");
 
         // Dropped, without a word, and one of two taken back.
-        await bob.EvaluateAsync("""
+        await bob.EvaluateAsync(
+            """
             picture => {
               const files = new DataTransfer();
               for (const name of ['wrong.png', 'right.png']) files.items.add(new File([Uint8Array.from(atob(picture), c => c.charCodeAt(0))], name));
               document.getElementById('title').dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
             }
-            """, Picture);
+            """,
+            Picture
+        );
         await bob.GetByLabel("Do not send wrong.png").ClickAsync();
-        await ann.RouteAsync("**/*", route => route.Request.ResourceType == "image" ? route.AbortAsync() : route.ContinueAsync());
+        await ann.RouteAsync("**/*", route =>
+            route.Request.ResourceType == "image" ? route.AbortAsync() : route.ContinueAsync()
+        );
         await bob.PressAsync("#text", "Enter");
-        await Expect(ann.Locator("#log .file:has-text('right.png')")).ToContainTextAsync("The picture cannot be loaded.");
+        await Expect(ann.Locator("#log .file:has-text('right.png')"))
+            .ToContainTextAsync("The picture cannot be loaded.");
         await ann.UnrouteAllAsync();
         await Expect(ann.Locator("#log .file:has-text('right.png') img")).ToHaveJSPropertyAsync("naturalWidth", 1);
         await Expect(ann.Locator("#log .file:has-text('wrong.png')")).ToHaveCountAsync(0);
@@ -274,8 +298,15 @@ internal static class ChatPages
         await Expect(bob.Locator("#found mark")).ToHaveTextAsync("<script>");
         Assert.Equal(Text, await bob.Locator("#log .text").First.EvaluateAsync<string>("text => text.textContent"));
         Assert.Equal("bdi", await bob.Locator("#log .author").First.EvaluateAsync<string>("who => who.localName")); // Its direction turns nothing else round.
-        foreach (var page in new[] { eve, bob }) Assert.Equal("0 1 false", await page.EvaluateAsync<string>("() => [document.images.length, document.scripts.length, 'bad' in window].join(' ')"));
-        foreach (var page in new[] { eve, bob }) await Expect(page.Locator("#log :is(img, script)")).ToHaveCountAsync(0);
+        foreach (var page in new[] { eve, bob })
+            Assert.Equal(
+                "0 1 false",
+                await page.EvaluateAsync<string>(
+                    "() => [document.images.length, document.scripts.length, 'bad' in window].join(' ')"
+                )
+            );
+        foreach (var page in new[] { eve, bob })
+            await Expect(page.Locator("#log :is(img, script)")).ToHaveCountAsync(0);
         await bob.FillAsync("#wanted", "");
         await eve.Context.CloseAsync();
         Console.WriteLine("names and texts stay text");

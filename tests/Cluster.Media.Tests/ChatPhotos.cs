@@ -14,7 +14,10 @@ internal static class ChatPhotos
         ("Zoë", "Morning! The release notes are **ready**: https://example.com/notes"),
         ("Zoë", "Who has time for a last look?"),
         ("Amir", "I do, give me ten minutes."),
-        ("Mara", "The new start page is on the test server. Please try it on a phone as well, there are two more buttons."),
+        (
+            "Mara",
+            "The new start page is on the test server. Please try it on a phone as well, there are two more buttons."
+        ),
         ("Amir", "Two typing errors and a broken link, else they read well."),
         ("Zoë", "Fixed, thanks! @Mara shall we go?"),
     ];
@@ -30,12 +33,15 @@ internal static class ChatPhotos
         }
         await people["Mara"].DoAsync(Room, "topic", text: "Version 2 goes out on Thursday");
         var said = new List<long>();
-        foreach (var (who, text) in s_talk) said.Add(await people[who].SayAsync(Room, text));
-        foreach (var who in new[] { "Zoë", "Amir", "Jonas" }) await people[who].ReactAsync(Room, said[3], "🎉");
+        foreach (var (who, text) in s_talk)
+            said.Add(await people[who].SayAsync(Room, text));
+        foreach (var who in new[] { "Zoë", "Amir", "Jonas" })
+            await people[who].ReactAsync(Room, said[3], "🎉");
         await people["Jonas"].ReplyAsync(Room, said[3], "Works on mine, also in `dark` mode.");
         await people["Mara"].PinMessageAsync(Room, said[0]);
         foreach (var room in new[] { "design", "support", "weekend hike" })
-            foreach (var who in people.Values) await who.JoinAsync(room);
+        foreach (var who in people.Values)
+            await who.JoinAsync(room);
         await people["Jonas"].SayAsync("support", "Two questions about the new search");
         foreach (var who in new[] { "Amir", "Zoë" })
         {
@@ -49,7 +55,8 @@ internal static class ChatPhotos
         await page.ChooseAsync(Room);
         await page.SayAsync("Yes. 🚀");
         await Expect(page.Line("Yes.")).ToBeVisibleAsync();
-        await Expect(page.Room("Amir")).ToHaveClassAsync(new System.Text.RegularExpressions.Regex("busy"), new() { Timeout = 15_000 });
+        await Expect(page.Room("Amir"))
+            .ToHaveClassAsync(new System.Text.RegularExpressions.Regex("busy"), new() { Timeout = 15_000 });
         await page.GetByText("1 reply").ClickAsync();
         await Expect(page.Locator("#log .panel code")).ToBeVisibleAsync();
         await page.Mouse.MoveAsync(0, 0);
@@ -59,6 +66,7 @@ internal static class ChatPhotos
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
         await page.ScreenshotAsync(new() { Path = Path.Combine(folder, "chat-phone.png") });
         await page.Context.CloseAsync();
-        foreach (var client in people.Values) await client.DisposeAsync();
+        foreach (var client in people.Values)
+            await client.DisposeAsync();
     }
 }

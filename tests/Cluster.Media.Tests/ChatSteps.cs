@@ -8,7 +8,14 @@ internal static class ChatSteps
 {
     public static async Task<IPage> OpenChatAsync(this IBrowser browser, int node, string user)
     {
-        var page = await (await browser.NewContextAsync(new() { ViewportSize = new() { Width = 1_280, Height = 800 } })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(
+                new()
+                {
+                    ViewportSize = new() { Width = 1_280, Height = 800 },
+                }
+            )
+        ).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{user}'s page: {error}");
         await page.GotoAsync($"{SampleNodes.UrlOf(node)}/?user={Uri.EscapeDataString(user)}");
         await Expect(page.Locator("#chat")).ToBeVisibleAsync(Within(15));
@@ -39,12 +46,14 @@ internal static class ChatSteps
     {
         var actions = page.Line(message).Locator(".actions");
         await page.Line(message).HoverAsync();
-        foreach (var name in buttons) await actions.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        foreach (var name in buttons)
+            await actions.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
     }
 
     public static Task AgreeAsync(this IPage page) => page.ClickAsync("dialog [value=yes]");
 
-    public static ILocator Room(this IPage page, string name) => page.Locator("#rooms button", new() { HasText = name });
+    public static ILocator Room(this IPage page, string name) =>
+        page.Locator("#rooms button", new() { HasText = name });
 
     public static ILocator Line(this IPage page, string text) =>
         page.Locator("#log .room [part~=message]", new() { Has = page.Locator(".text", new() { HasText = text }) });

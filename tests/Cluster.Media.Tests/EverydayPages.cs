@@ -23,7 +23,8 @@ internal static class EverydayPages
         {
             await using var bob = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = "bob" });
             await bob.ConnectAsync();
-            foreach (var room in (string[])["General", "projekt-x", "support"]) await bob.JoinAsync(room);
+            foreach (var room in (string[])["General", "projekt-x", "support"])
+                await bob.JoinAsync(room);
             await bob.DoAsync("projekt-x", "topic", text: "The new start page");
             var ann = await browser.OpenChatAsync(0, "ann");
             await FindRoomsAsync(ann);
@@ -55,7 +56,8 @@ internal static class EverydayPages
 
     private static async Task MentionAsync(IPage ann, ClusterClient bob)
     {
-        foreach (var text in (string[])["@Anna, write to info@annex.de", "＠ANNさん"]) await bob.SayAsync("projekt-x", text);
+        foreach (var text in (string[])["@Anna, write to info@annex.de", "＠ANNさん"])
+            await bob.SayAsync("projekt-x", text);
         await Expect(ann.Room("projekt-x").Locator(".mark")).ToHaveTextAsync("2");
         await Expect(ann.Room("projekt-x").Locator(".mentions")).ToHaveTextAsync("@1");
         await ann.ReloadAsync();
@@ -74,9 +76,13 @@ internal static class EverydayPages
 
     private static async Task FormatAsync(IPage ann, ClusterClient bob)
     {
-        const string Scripts = "[a](javascript:bad=1) [b](JaVaScRiPt&#58;bad=1) [c](data:text/html,x) <javascript:bad=1> <img src=x onerror=bad=1>";
+        const string Scripts =
+            "[a](javascript:bad=1) [b](JaVaScRiPt&#58;bad=1) [c](data:text/html,x) <javascript:bad=1> <img src=x onerror=bad=1>";
         await bob.SayAsync("projekt-x", Scripts);
-        await bob.SayAsync("projekt-x", "**Done**: `a*b*c` at \\\\files\\plans, https://example.org/_a_/b_(c)、[docs](https://example.org/d)\n- one\n- two\n```\n**kept**\n```");
+        await bob.SayAsync(
+            "projekt-x",
+            "**Done**: `a*b*c` at \\\\files\\plans, https://example.org/_a_/b_(c)、[docs](https://example.org/d)\n- one\n- two\n```\n**kept**\n```"
+        );
         var done = ann.Line("Done");
         await Expect(done.Locator("strong")).ToHaveTextAsync("Done");
         await Expect(done.Locator("code")).ToHaveTextAsync(["a*b*c", "**kept**"]);
@@ -85,7 +91,8 @@ internal static class EverydayPages
         await Expect(done).ToContainTextAsync(@"\\files\plans");
         await Expect(ann.Line("bad=1").Locator(".text")).ToHaveTextAsync(Scripts);
         await Expect(ann.Line("bad=1").Locator(".text *")).ToHaveCountAsync(0);
-        var slowest = await ann.EvaluateAsync<double>("""
+        var slowest = await ann.EvaluateAsync<double>(
+            """
             async () => {
               const { parseMessage } = await import('/room/markdown.js');
               const { mentionsIn } = await import('/room/mentions.js');
@@ -97,7 +104,8 @@ internal static class EverydayPages
                 return performance.now() - began;
               }));
             }
-            """);
+            """
+        );
         Assert.InRange(slowest, 0, 1_000);
         Console.WriteLine($"Markdown is shown, and scripts stay text; the hardest message took {slowest:0} ms");
     }
@@ -208,7 +216,10 @@ internal static class EverydayPages
         await ann.ClickAsync("#more");
         await ann.ClickAsync("#block");
         await Expect(ann.Locator("#block")).ToHaveTextAsync("Unblock");
-        Assert.Equal(ErrorCodes.Blocked, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.SayAsync(withAnn, "Hello?"))).Code);
+        Assert.Equal(
+            ErrorCodes.Blocked,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.SayAsync(withAnn, "Hello?"))).Code
+        );
         await ann.ClickAsync("#leave");
         await Expect(ann.Room("bob")).ToHaveCountAsync(0);
         await ann.FillAsync("#room-name", "bob");

@@ -27,8 +27,18 @@ internal sealed class Firefox : IAsyncDisposable
     {
         File.WriteAllText(Path.Combine(_profile.FullName, "user.js"), Preferences);
         _process = NodeProcess.Start(
-            "env", [$"HOME={_profile.FullName}", "firefox-esr", "--headless", "--profile", _profile.FullName, "--remote-debugging-port", $"{Port}"],
-            Path.Combine(_profile.FullName, "firefox.log"));
+            "env",
+            [
+                $"HOME={_profile.FullName}",
+                "firefox-esr",
+                "--headless",
+                "--profile",
+                _profile.FullName,
+                "--remote-debugging-port",
+                $"{Port}",
+            ],
+            Path.Combine(_profile.FullName, "firefox.log")
+        );
     }
 
     /// <param name="script">Runs before each page's own.</param>
@@ -40,18 +50,30 @@ internal sealed class Firefox : IAsyncDisposable
         await AskAsync("script.addPreloadScript", new() { ["functionDeclaration"] = $"() => {{ {script} }}" });
     }
 
-    public Task GoToAsync(string address) => AskAsync("browsingContext.navigate", new() { ["context"] = _tab, ["url"] = address, ["wait"] = "complete" });
+    public Task GoToAsync(string address) =>
+        AskAsync(
+            "browsingContext.navigate",
+            new()
+            {
+                ["context"] = _tab,
+                ["url"] = address,
+                ["wait"] = "complete",
+            }
+        );
 
     /// <summary>The value of an expression, as text. It counts as an action of the user.</summary>
     public async Task<string> EvaluateAsync(string expression)
     {
-        var answer = await AskAsync("script.evaluate", new()
-        {
-            ["expression"] = $"(async () => String(await ({expression})))()",
-            ["target"] = new JsonObject { ["context"] = _tab },
-            ["awaitPromise"] = true,
-            ["userActivation"] = true,
-        });
+        var answer = await AskAsync(
+            "script.evaluate",
+            new()
+            {
+                ["expression"] = $"(async () => String(await ({expression})))()",
+                ["target"] = new JsonObject { ["context"] = _tab },
+                ["awaitPromise"] = true,
+                ["userActivation"] = true,
+            }
+        );
         return (string?)answer["result"]?["value"] ?? throw new InvalidOperationException($"{expression}: {answer}");
     }
 
@@ -79,8 +101,18 @@ internal sealed class Firefox : IAsyncDisposable
 
     private async Task<JsonNode> AskAsync(string method, JsonObject parameters)
     {
-        var command = new JsonObject { ["id"] = ++_asked, ["method"] = method, ["params"] = parameters };
-        await _socket.SendAsync(Encoding.UTF8.GetBytes(command.ToJsonString()), WebSocketMessageType.Text, endOfMessage: true, default);
+        var command = new JsonObject
+        {
+            ["id"] = ++_asked,
+            ["method"] = method,
+            ["params"] = parameters,
+        };
+        await _socket.SendAsync(
+            Encoding.UTF8.GetBytes(command.ToJsonString()),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            default
+        );
         await using var message = WebSocketStream.CreateReadableMessageStream(_socket);
         var answer = (await JsonNode.ParseAsync(message))!;
         return answer["result"] ?? throw new InvalidOperationException($"{method}: {answer}");

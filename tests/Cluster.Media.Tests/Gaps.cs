@@ -14,47 +14,68 @@ internal static class Gaps
         await using var nodes = new SampleNodes(([], ["--Cluster:Media:Janus", ""]), ([], []), ([], []));
 
         // A page that the test serves has no address, and so counts as public.
-        return await nodes.BrowseAsync([.. Meeting.Arguments, "--disable-features=LocalNetworkAccessChecks"], async browser =>
-        {
-            var gaps = new[] { null, otherPage }.Distinct().Select(page => (Page: page, Seconds: new List<double>())).ToList();
-            for (var round = 0; round < Rounds; round++)
+        return await nodes.BrowseAsync(
+            [.. Meeting.Arguments, "--disable-features=LocalNetworkAccessChecks"],
+            async browser =>
             {
-                foreach (var (page, seconds) in gaps) seconds.Add(await MeasureAsync(nodes, browser, page, $"call-{round}-{page is null}"));
-            }
+                var gaps = new[] { null, otherPage }
+                    .Distinct()
+                    .Select(page => (Page: page, Seconds: new List<double>()))
+                    .ToList();
+                for (var round = 0; round < Rounds; round++)
+                {
+                    foreach (var (page, seconds) in gaps)
+                        seconds.Add(await MeasureAsync(nodes, browser, page, $"call-{round}-{page is null}"));
+                }
 
-            foreach (var (page, seconds) in gaps)
-            {
-                var all = string.Join(' ', seconds.Order().Select(gap => $"{gap:0.00}"));
-                Console.WriteLine($"{page ?? "this page"}: median {seconds.Order().ElementAt(Rounds / 2):0.00} s of {all}");
+                foreach (var (page, seconds) in gaps)
+                {
+                    var all = string.Join(' ', seconds.Order().Select(gap => $"{gap:0.00}"));
+                    Console.WriteLine(
+                        $"{page ?? "this page"}: median {seconds.Order().ElementAt(Rounds / 2):0.00} s of {all}"
+                    );
+                }
             }
-        });
+        );
     }
 
-    private static async Task<double> MeasureAsync(SampleNodes nodes, IBrowser browser, string? folder, string conference)
+    private static async Task<double> MeasureAsync(
+        SampleNodes nodes,
+        IBrowser browser,
+        string? folder,
+        string conference
+    )
     {
-        var people = await Task.WhenAll(((string[])["ann", "bob"]).Select(user => EnterAsync(browser, folder, user, conference)));
+        var people = await Task.WhenAll(
+            ((string[])["ann", "bob"]).Select(user => EnterAsync(browser, folder, user, conference))
+        );
         await Task.WhenAll(people.Select(Pages.SeesAsync));
         await Task.Delay(TimeSpan.FromSeconds(2));
         var node = await Pages.NodeOfAsync(people[0]);
-        foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
+        foreach (var page in people)
+            await page.EvaluateAsync("seen.longest = 0");
         await nodes[node].KillAsync();
         await Task.Delay(TimeSpan.FromSeconds(0.5));
         await Task.WhenAll(people.Select(Pages.SeesAsync));
         var gap = await Pages.LongestAsync(people);
-        foreach (var page in people) await page.Context.CloseAsync();
+        foreach (var page in people)
+            await page.Context.CloseAsync();
         await nodes.RestartAsync(node);
         return gap;
     }
 
     private static async Task<IPage> EnterAsync(IBrowser browser, string? folder, string user, string conference)
     {
-        var page = await (await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })
+        ).NewPageAsync();
         page.Console += (_, line) => Console.WriteLine($"{user}'s page: {line.Text}");
         await page.AddInitScriptAsync(Pages.Seeing);
         foreach (var file in folder is null ? [] : Directory.GetFiles(folder))
             await page.RouteAsync($"**/{Path.GetFileName(file)}*", route => route.FulfillAsync(new() { Path = file }));
         await page.GotoAsync(CallSteps.AddressOf(0, user, conference));
-        if (folder is null) await page.ClickAsync("#join");
+        if (folder is null)
+            await page.ClickAsync("#join");
         return page;
     }
 }

@@ -19,10 +19,13 @@ internal static class HeavyUserPages
         return await nodes.BrowseAsync(Meeting.Arguments, async browser =>
         {
             await using var bob = await ConnectAsync("bob", s_rooms[^1..]);
-            var devices = await Task.WhenAll(Enumerable.Range(2, Connections - 2).Select(_ => ConnectAsync("ann", s_rooms)));
+            var devices = await Task.WhenAll(
+                Enumerable.Range(2, Connections - 2).Select(_ => ConnectAsync("ann", s_rooms))
+            );
             var page = await OpenAsync(browser, bob);
             await LoopAsync(page, bob, devices);
-            foreach (var device in devices) await device.DisposeAsync();
+            foreach (var device in devices)
+                await device.DisposeAsync();
         });
     }
 
@@ -30,7 +33,8 @@ internal static class HeavyUserPages
     {
         var watch = Stopwatch.StartNew();
         var (page, tab) = (await browser.OpenChatAsync(0, "ann"), await browser.OpenChatAsync(0, "ann"));
-        foreach (var one in (IPage[])[page, tab]) await one.ChooseAsync("room-001");
+        foreach (var one in (IPage[])[page, tab])
+            await one.ChooseAsync("room-001");
         await Expect(page.Locator("#rooms button")).ToHaveCountAsync(s_rooms.Length);
         await page.FillAsync("#text", "A draft");
         await bob.SayAsync("room-999", "In the last room");
@@ -38,7 +42,9 @@ internal static class HeavyUserPages
         await page.ChooseAsync("room-999");
         await Expect(page.Line("In the last room")).ToBeVisibleAsync();
         await Expect(tab.Room("room-999").Locator(".mark")).ToBeHiddenAsync();
-        Console.WriteLine($"two pages list 1,000 rooms and share a read mark, after {watch.Elapsed.TotalSeconds:0.0} s");
+        Console.WriteLine(
+            $"two pages list 1,000 rooms and share a read mark, after {watch.Elapsed.TotalSeconds:0.0} s"
+        );
         return page;
     }
 
@@ -48,11 +54,20 @@ internal static class HeavyUserPages
         using var stop = new CancellationTokenSource();
         var watch = Stopwatch.StartNew();
         var answers = new int[2];
-        var loops = devices.Select((device, index) => Task.Run(async () =>
-        {
-            for (var seq = 1; ; seq++, Interlocked.Increment(ref answers[index % 2]))
-                await (index % 2 == 0 ? device.MarkReadAsync("room-999", seq, stop.Token) : device.RoomsAsync(stop.Token));
-        })).ToList();
+        var loops = devices
+            .Select(
+                (device, index) =>
+                    Task.Run(async () =>
+                    {
+                        for (var seq = 1; ; seq++, Interlocked.Increment(ref answers[index % 2]))
+                            await (
+                                index % 2 == 0
+                                    ? device.MarkReadAsync("room-999", seq, stop.Token)
+                                    : device.RoomsAsync(stop.Token)
+                            );
+                    })
+            )
+            .ToList();
 
         var slowest = TimeSpan.Zero;
         while (watch.Elapsed < TimeSpan.FromSeconds(4))
@@ -66,19 +81,22 @@ internal static class HeavyUserPages
         await page.ChooseAsync("room-001");
         await Expect(page.Locator("#text")).ToHaveValueAsync("A draft");
         await stop.CancelAsync();
-        foreach (var loop in loops) await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
+        foreach (var loop in loops)
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
         Assert.InRange(slowest.TotalSeconds, 0, 3);
         var reads = 6 + (watch.Elapsed.TotalSeconds / 2); // The documented pace. The devices share each read.
         Assert.InRange(answers[1], 1, reads * devices.Length / 2);
         Console.WriteLine(
-            $"{answers[0]} read marks and {answers[1]} lists in a loop: others wait {slowest.TotalMilliseconds:0} ms at most");
+            $"{answers[0]} read marks and {answers[1]} lists in a loop: others wait {slowest.TotalMilliseconds:0} ms at most"
+        );
     }
 
     private static async Task<ClusterClient> ConnectAsync(string user, string[] rooms)
     {
         var client = new ClusterClient(new() { Hosts = [new Uri(SampleNodes.UrlOf(0))], User = user });
         await client.ConnectAsync();
-        foreach (var some in rooms.Chunk(20)) await Task.WhenAll(some.Select(room => client.JoinAsync(room)));
+        foreach (var some in rooms.Chunk(20))
+            await Task.WhenAll(some.Select(room => client.JoinAsync(room)));
         return client;
     }
 }

@@ -9,7 +9,8 @@ internal static class LonelyNode
     public static async Task<int> RunAsync(string data)
     {
         await using var server = new JanusMediaServer(new() { Janus = "janus" }, data, NullLogger.Instance);
-        while (server.Process == 0) await Task.Delay(5);
+        while (server.Process == 0)
+            await Task.Delay(5);
         Console.WriteLine(server.Process);
         await Task.Delay(TimeSpan.FromMinutes(1));
         return 1;

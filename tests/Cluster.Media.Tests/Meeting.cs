@@ -12,7 +12,11 @@ internal static class Meeting
 {
     public static readonly string[] Arguments =
     [
-        "--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream", "--allow-loopback-in-peer-connection", "--autoplay-policy=no-user-gesture-required", "--disable-gpu",
+        "--use-fake-device-for-media-stream",
+        "--use-fake-ui-for-media-stream",
+        "--allow-loopback-in-peer-connection",
+        "--autoplay-policy=no-user-gesture-required",
+        "--disable-gpu",
     ];
 
     private static readonly Stopwatch s_watch = Stopwatch.StartNew();
@@ -26,15 +30,26 @@ internal static class Meeting
         var data = Directory.CreateTempSubdirectory("actorcluster-media-");
         try
         {
-            await using var server = new JanusMediaServer(new() { Janus = "janus", PublicAddress = OwnNetwork.Address }, data.FullName, NullLogger.Instance);
+            await using var server = new JanusMediaServer(
+                new() { Janus = "janus", PublicAddress = OwnNetwork.Address },
+                data.FullName,
+                NullLogger.Instance
+            );
             var voice = Path.Combine(data.FullName, "voice.wav");
             Voice.Write(voice);
             using var playwright = await Playwright.CreateAsync();
-            await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = "/usr/bin/chromium", Args = [.. Arguments, $"--use-file-for-fake-audio-capture={voice}"] });
+            await using var browser = await playwright.Chromium.LaunchAsync(
+                new()
+                {
+                    ExecutablePath = "/usr/bin/chromium",
+                    Args = [.. Arguments, $"--use-file-for-fake-audio-capture={voice}"],
+                }
+            );
             await MeetAsync(server, browser);
             return 0;
         }
-        catch (Exception cause) when (cause is MediaException or PlaywrightException or TimeoutException or XunitException)
+        catch (Exception cause)
+            when (cause is MediaException or PlaywrightException or TimeoutException or XunitException)
         {
             Console.WriteLine(cause);
             return 1;
@@ -47,7 +62,10 @@ internal static class Meeting
 
     private static async Task MeetAsync(JanusMediaServer server, IBrowser browser)
     {
-        var (ann, bob) = (await Participant.EnterAsync("ann", browser, server), await Participant.EnterAsync("bob", browser, server));
+        var (ann, bob) = (
+            await Participant.EnterAsync("ann", browser, server),
+            await Participant.EnterAsync("bob", browser, server)
+        );
         await OpenAsync(server);
         Seen("two pages are open");
 
@@ -72,14 +90,17 @@ internal static class Meeting
         await ann.SeesAsync("bob Camera", pictures: 1);
         Seen($"a muted camera stands still, and moves again after {unmuted.ElapsedMilliseconds} ms");
 
-        using (var janus = Process.GetProcessById(server.Process)) janus.Kill();
+        using (var janus = Process.GetProcessById(server.Process))
+            janus.Kill();
         var killed = Stopwatch.StartNew();
         await s_lost.Task.WaitAsync(TimeSpan.FromSeconds(5));
         var known = killed.ElapsedMilliseconds;
         await OpenAsync(server);
         var opened = killed.ElapsedMilliseconds;
         joined = await JoinAsync(ann, bob);
-        Seen($"Janus was killed; known after {known} ms, the room is open after {opened} ms, both see each other after {opened + joined} ms");
+        Seen(
+            $"Janus was killed; known after {known} ms, the room is open after {opened} ms, both see each other after {opened + joined} ms"
+        );
 
         await bob.LeaveAsync();
         await SentAsync(2);
@@ -96,7 +117,8 @@ internal static class Meeting
     {
         for (var watch = Stopwatch.StartNew(); !server.Status.IsHealthy; await Task.Delay(10))
         {
-            if (watch.Elapsed > TimeSpan.FromSeconds(5)) throw new TimeoutException($"Janus did not serve within 5 s: {server.Status.Trouble}");
+            if (watch.Elapsed > TimeSpan.FromSeconds(5))
+                throw new TimeoutException($"Janus did not serve within 5 s: {server.Status.Trouble}");
         }
         s_lost = new();
         await server.OpenRoomAsync(Participant.Room, new(), Hear);
@@ -119,7 +141,8 @@ internal static class Meeting
     {
         for (var watch = Stopwatch.StartNew(); s_sent.Length != streams; await Task.Delay(5))
         {
-            if (watch.Elapsed > TimeSpan.FromSeconds(10)) throw new TimeoutException($"{s_sent.Length} streams were sent after 10 s; {streams} were expected.");
+            if (watch.Elapsed > TimeSpan.FromSeconds(10))
+                throw new TimeoutException($"{s_sent.Length} streams were sent after 10 s; {streams} were expected.");
         }
     }
 
@@ -127,15 +150,19 @@ internal static class Meeting
     {
         for (var watch = Stopwatch.StartNew(); s_speaks != isSpeaking; await Task.Delay(5))
         {
-            if (watch.Elapsed > TimeSpan.FromSeconds(10)) throw new TimeoutException($"Ann did not {(isSpeaking ? "begin" : "cease")} to speak within 10 s.");
+            if (watch.Elapsed > TimeSpan.FromSeconds(10))
+                throw new TimeoutException($"Ann did not {(isSpeaking ? "begin" : "cease")} to speak within 10 s.");
         }
     }
 
     private static void Hear(MediaEvent happened)
     {
-        if (happened is MediaSending sending) s_sent = sending.Streams;
-        if (happened is MediaSpeaking { Person: "ann" } speaking) s_speaks = speaking.IsSpeaking;
-        if (happened is MediaRoomLost lost) s_lost.TrySetResult(lost.Reason);
+        if (happened is MediaSending sending)
+            s_sent = sending.Streams;
+        if (happened is MediaSpeaking { Person: "ann" } speaking)
+            s_speaks = speaking.IsSpeaking;
+        if (happened is MediaRoomLost lost)
+            s_lost.TrySetResult(lost.Reason);
     }
 
     private static void Seen(string what) => Console.WriteLine($"{s_watch.Elapsed.TotalSeconds:0.0} s: {what}");

@@ -11,7 +11,8 @@ internal static class OwnNetwork
 {
     public const string Address = "127.9.9.1";
 
-    private const string Furnish = $"ip link set lo up; ip link add media0 type veth peer name media1; ip link set media0 up; ip link set media1 up; ip addr add {Address}/32 dev media0; exec \"$@\"";
+    private const string Furnish =
+        $"ip link set lo up; ip link add media0 type veth peer name media1; ip link set media0 up; ip link set media1 up; ip addr add {Address}/32 dev media0; exec \"$@\"";
 
     /// <summary>This process is in it.</summary>
     public static bool IsHere => NetworkInterface.GetAllNetworkInterfaces().Any(n => n.Name == "media0");
@@ -19,7 +20,8 @@ internal static class OwnNetwork
     /// <summary>Runs <c>ip</c> or <c>iptables</c> in this network, whose changes end with it.</summary>
     public static async Task ChangeAsync(string command)
     {
-        if (!IsHere) throw new InvalidOperationException("This is the machine's own network.");
+        if (!IsHere)
+            throw new InvalidOperationException("This is the machine's own network.");
         var words = command.Split(' ');
         using var program = Process.Start(words[0], words[1..]);
         await program.WaitForExitAsync();
@@ -37,9 +39,31 @@ internal static class OwnNetwork
     /// <returns>How it ended and what it printed.</returns>
     public static async Task<(int Code, string Output)> RunAsync(params string[] arguments)
     {
-        string[] command = [.. Environment.IsPrivilegedProcess ? Array.Empty<string>() : ["sudo", "-n"], "unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc",
-            "sh", "-ec", Furnish, "sh", "dotnet", typeof(OwnNetwork).Assembly.Location, .. arguments];
-        using var process = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        string[] command =
+        [
+            .. Environment.IsPrivilegedProcess ? Array.Empty<string>() : ["sudo", "-n"],
+            "unshare",
+            "--net",
+            "--pid",
+            "--mount",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-ec",
+            Furnish,
+            "sh",
+            "dotnet",
+            typeof(OwnNetwork).Assembly.Location,
+            .. arguments,
+        ];
+        using var process = Process.Start(
+            new ProcessStartInfo(command[0], command[1..])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         try
         {

@@ -44,19 +44,33 @@ internal static class Pages
         Seen("both see each other");
         await people[1].ClickAsync("#mute");
 
-        foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
+        foreach (var page in people)
+            await page.EvaluateAsync("seen.longest = 0");
         nodes.KillJanus(await NodeOfAsync(people[0]));
         await Task.WhenAll(people.Select(SeesAsync));
         var without = await LongestAsync(people);
-        Seen(string.Create(CultureInfo.InvariantCulture, $"the media server was killed; pictures again after {without:0.0} s"));
-        foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
+        Seen(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"the media server was killed; pictures again after {without:0.0} s"
+            )
+        );
+        foreach (var page in people)
+            await page.EvaluateAsync("seen.longest = 0");
         await Task.Delay(TimeSpan.FromSeconds(2)); // For comparison: a busy machine sends pictures late also when nothing happens.
         var calm = await LongestAsync(people);
         Seen(string.Create(CultureInfo.InvariantCulture, $"at rest; no picture for {calm * 1_000:0} ms"));
-        var (carrier, gap) = await GoesOnAsync(people, async node => Assert.Equal(0, await nodes[node].StopAsync(TimeSpan.FromSeconds(20))));
+        var (carrier, gap) = await GoesOnAsync(people, async node =>
+            Assert.Equal(0, await nodes[node].StopAsync(TimeSpan.FromSeconds(20)))
+        );
         Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was stopped; no picture for {gap * 1_000:0} ms"));
         (carrier, gap) = await GoesOnAsync(people, node => nodes[node].KillAsync());
-        Seen(string.Create(CultureInfo.InvariantCulture, $"{carrier} was killed with its media server; pictures again after {gap:0.0} s"));
+        Seen(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{carrier} was killed with its media server; pictures again after {gap:0.0} s"
+            )
+        );
         Assert.EndsWith(" off", await people[1].EvaluateAsync<string>(CallSteps.SentAudio), StringComparison.Ordinal);
         await Assertions.Expect(people[0].Locator("#people [data-user=bob]").GetByLabel("muted")).ToBeVisibleAsync();
         Seen("who was muted still is");
@@ -67,13 +81,20 @@ internal static class Pages
     private static async Task ComesWithoutCameraAsync(IBrowser browser, IPage listener)
     {
         var page = await (await browser.NewContextAsync(new() { Permissions = ["microphone"] })).NewPageAsync();
-        await page.AddInitScriptAsync("""
+        await page.AddInitScriptAsync(
+            """
             const ask = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
             navigator.mediaDevices.getUserMedia = wanted => wanted.video ? Promise.reject(new DOMException('Requested device not found', 'NotFoundError')) : ask(wanted);
-            """);
-        await page.GotoAsync($"{SampleNodes.UrlOf(await NodeOfAsync(listener))}/conference.html?user=cid&name={Conference}");
+            """
+        );
+        await page.GotoAsync(
+            $"{SampleNodes.UrlOf(await NodeOfAsync(listener))}/conference.html?user=cid&name={Conference}"
+        );
         await page.ClickAsync("#join");
-        await listener.WaitForSelectorAsync("audio[data-user=cid]", new() { State = WaitForSelectorState.Attached, Timeout = 20_000 });
+        await listener.WaitForSelectorAsync(
+            "audio[data-user=cid]",
+            new() { State = WaitForSelectorState.Attached, Timeout = 20_000 }
+        );
     }
 
     /// <summary>Ends the node that carries the conference.</summary>
@@ -82,9 +103,18 @@ internal static class Pages
     {
         var node = await NodeOfAsync(people[0]);
         var carrier = $"node{node + 1}";
-        foreach (var page in people) await page.EvaluateAsync("seen.longest = 0");
+        foreach (var page in people)
+            await page.EvaluateAsync("seen.longest = 0");
         await end(node);
-        await Task.WhenAll(people.Select(page => page.WaitForFunctionAsync("former => !['', former].includes(document.querySelector('#conference').dataset.node)", carrier, new() { Timeout = 15_000 })));
+        await Task.WhenAll(
+            people.Select(page =>
+                page.WaitForFunctionAsync(
+                    "former => !['', former].includes(document.querySelector('#conference').dataset.node)",
+                    carrier,
+                    new() { Timeout = 15_000 }
+                )
+            )
+        );
         await Task.WhenAll(people.Select(SeesAsync));
         return (carrier, await LongestAsync(people));
     }
@@ -93,12 +123,17 @@ internal static class Pages
         (await Task.WhenAll(people.Select(page => page.EvaluateAsync<double>("seen.longest")))).Max() / 1_000;
 
     /// <summary>Index of the node over which their pictures go.</summary>
-    public static async Task<int> NodeOfAsync(IPage page) => int.Parse(
-        (await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..], CultureInfo.InvariantCulture) - 1;
+    public static async Task<int> NodeOfAsync(IPage page) =>
+        int.Parse(
+            (await page.EvaluateAsync<string>("document.querySelector('#conference').dataset.node"))["node".Length..],
+            CultureInfo.InvariantCulture
+        ) - 1;
 
     private static async Task<IPage> EnterAsync(IBrowser browser, int node, string user)
     {
-        var page = await (await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })
+        ).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{user}'s page: {error}");
         page.Console += (_, line) => Console.WriteLine($"{user}'s page: {line.Text}");
         await page.AddInitScriptAsync(CallSteps.Watch + Seeing);

@@ -13,15 +13,21 @@ internal sealed class Participant(string name, IPage page, IMediaServer server)
 
     public static async Task<Participant> EnterAsync(string name, IBrowser browser, IMediaServer server)
     {
-        var page = await (await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(new() { Permissions = ["camera", "microphone"] })
+        ).NewPageAsync();
         page.PageError += (_, error) => Console.WriteLine($"{name}'s page: {error}");
         using var html = new StreamReader(typeof(Participant).Assembly.GetManifestResourceStream("meeting.html")!);
         var text = await html.ReadToEndAsync();
         await page.RouteAsync(Address, route => route.FulfillAsync(new() { Body = text, ContentType = "text/html" }));
-        await page.ExposeFunctionAsync("publish", (string sdp, string[] kinds) => server.PublishAsync(Room, name, sdp, [.. kinds.Select(Enum.Parse<MediaKind>)]));
+        await page.ExposeFunctionAsync("publish", (string sdp, string[] kinds) =>
+            server.PublishAsync(Room, name, sdp, [.. kinds.Select(Enum.Parse<MediaKind>)])
+        );
         await page.ExposeFunctionAsync("subscribe", (string[] streams) => SubscribeAsync(streams, name, server));
         await page.ExposeFunctionAsync("answer", (string sdp) => server.AnswerAsync(Room, name, sdp));
-        await page.ExposeFunctionAsync("candidate", (string way, string candidate) => server.AddCandidatesAsync(Room, name, Enum.Parse<MediaWay>(way), [candidate]));
+        await page.ExposeFunctionAsync("candidate", (string way, string candidate) =>
+            server.AddCandidatesAsync(Room, name, Enum.Parse<MediaWay>(way), [candidate])
+        );
         await page.GotoAsync(Address);
         return new(name, page, server);
     }
@@ -46,7 +52,10 @@ internal sealed class Participant(string name, IPage page, IMediaServer server)
         var before = await SeenAsync(stream);
         for (var watch = Stopwatch.StartNew(); await SeenAsync(stream) < before + pictures; await Task.Delay(10))
         {
-            if (watch.Elapsed > TimeSpan.FromSeconds(10)) throw new TimeoutException($"{name} saw {await SeenAsync(stream) - before} pictures of {stream} in 10 s; {pictures} were expected.");
+            if (watch.Elapsed > TimeSpan.FromSeconds(10))
+                throw new TimeoutException(
+                    $"{name} saw {await SeenAsync(stream) - before} pictures of {stream} in 10 s; {pictures} were expected."
+                );
         }
     }
 
@@ -60,8 +69,23 @@ internal sealed class Participant(string name, IPage page, IMediaServer server)
 
     private static async Task<object> SubscribeAsync(string[] streams, string name, IMediaServer server)
     {
-        var wanted = streams.Select(s => s.Split(' ')).Select(s => new MediaStream(s[0], Enum.Parse<MediaKind>(s[1]))).ToList();
+        var wanted = streams
+            .Select(s => s.Split(' '))
+            .Select(s => new MediaStream(s[0], Enum.Parse<MediaKind>(s[1])))
+            .ToList();
         var offer = await server.SubscribeAsync(Room, name, wanted);
-        return new { sdp = offer.Sdp, isNew = offer.IsNew, sections = offer.Sections.Select(s => new { mid = s.Mid, person = s.Stream.Person, kind = $"{s.Stream.Kind}" }).ToArray() };
+        return new
+        {
+            sdp = offer.Sdp,
+            isNew = offer.IsNew,
+            sections = offer
+                .Sections.Select(s => new
+                {
+                    mid = s.Mid,
+                    person = s.Stream.Person,
+                    kind = $"{s.Stream.Kind}",
+                })
+                .ToArray(),
+        };
     }
 }

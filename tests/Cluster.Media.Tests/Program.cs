@@ -8,8 +8,23 @@ using ActorCluster.Tests.Shared;
 // "call docs/images" photographs the conference for the docs; "chat" and "centre" do so with their pages.
 return args switch
 {
-    ["meeting" or "pages" or "call" or "browsers" or "simulcast" or "chat" or "bench" or "everyday" or "heavy"
-        or "sign-in" or "centre" or "zones" or "churn" or "gap", ..] when !OwnNetwork.IsHere => await OwnNetwork.PrintAsync(args),
+    [
+        "meeting"
+        or "pages"
+        or "call"
+        or "browsers"
+        or "simulcast"
+        or "chat"
+        or "bench"
+        or "everyday"
+        or "heavy"
+        or "sign-in"
+        or "centre"
+        or "zones"
+        or "churn"
+        or "gap",
+        ..,
+    ] when !OwnNetwork.IsHere => await OwnNetwork.PrintAsync(args),
     ["meeting"] => await Meeting.RunAsync(),
     ["pages"] => await Pages.RunAsync(),
     ["call", .. var folder] => await CallPages.RunAsync(folder.FirstOrDefault()),
@@ -21,7 +36,9 @@ return args switch
     ["heavy"] => await HeavyUserPages.RunAsync(),
     ["centre", .. var folder] => await CentrePages.RunAsync(folder.FirstOrDefault()),
     ["sign-in"] => await SignInPages.RunAsync(),
-    ["zones", .. var option] when option is [] or ["--short" or "--no-relays"] => await Zones.RunAsync(option.FirstOrDefault("")),
+    ["zones", .. var option] when option is [] or ["--short" or "--no-relays"] => await Zones.RunAsync(
+        option.FirstOrDefault("")
+    ),
     ["gap", .. var page] => await Gaps.RunAsync(page.FirstOrDefault()),
     ["churn"] => await Churn.RunAsync(),
     ["node", var data] => await LonelyNode.RunAsync(data),

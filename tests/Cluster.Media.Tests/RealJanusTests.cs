@@ -15,7 +15,12 @@ public sealed class RealJanusTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _server = new JanusMediaServer(new() { Janus = "janus" }, _data.FullName, NullLogger.Instance, new() { AnswerMax = TimeSpan.FromSeconds(0.5), SilenceMax = TimeSpan.FromSeconds(1) });
+        _server = new JanusMediaServer(
+            new() { Janus = "janus" },
+            _data.FullName,
+            NullLogger.Instance,
+            new() { AnswerMax = TimeSpan.FromSeconds(0.5), SilenceMax = TimeSpan.FromSeconds(1) }
+        );
         await UntilAsync(() => _server.Status.IsHealthy, "a healthy server");
     }
 
@@ -30,10 +35,27 @@ public sealed class RealJanusTests : IAsyncLifetime
     {
         await _server.OpenRoomAsync("raku", new(), _heard.Enqueue);
         await _server.OpenRoomAsync("raku", new() { SendersMax = 2 }, _heard.Enqueue);
-        Assert.StartsWith("v=0", await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds), StringComparison.Ordinal);
-        Assert.StartsWith("v=0", await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds), StringComparison.Ordinal);
-        Assert.StartsWith("v=0", await _server.PublishAsync("raku", "bob", Sdp.Offer(), Sdp.Kinds), StringComparison.Ordinal);
-        await _server.AddCandidatesAsync("raku", "ann", MediaWay.Sending, ["candidate:1 1 udp 5 127.0.0.1 50000 typ host"]);
+        Assert.StartsWith(
+            "v=0",
+            await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "v=0",
+            await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "v=0",
+            await _server.PublishAsync("raku", "bob", Sdp.Offer(), Sdp.Kinds),
+            StringComparison.Ordinal
+        );
+        await _server.AddCandidatesAsync(
+            "raku",
+            "ann",
+            MediaWay.Sending,
+            ["candidate:1 1 udp 5 127.0.0.1 50000 typ host"]
+        );
         await _server.StopAsync("raku", "bob");
         await _server.EndRoomAsync("raku");
 
@@ -47,16 +69,24 @@ public sealed class RealJanusTests : IAsyncLifetime
         var process = _server.Process;
         for (var round = 0; round < 5; round++)
         {
-            await Task.WhenAll(Enumerable.Range(0, 4).Select(async i =>
-            {
-                var room = $"room {i}";
-                await _server.OpenRoomAsync(room, new(), _heard.Enqueue);
-                await Task.WhenAll(Enumerable.Range(0, 4).Select(p => _server.PublishAsync(room, $"person {p}", Sdp.Offer(), Sdp.Kinds)));
-                var leaving = _server.RemoveAsync(room, "person 0");
-                await _server.EndRoomAsync(room);
-                await Assert.ThrowsAsync<MediaException>(() => _server.StopAsync(room, "person 1"));
-                await Task.WhenAny(leaving);
-            }));
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, 4)
+                    .Select(async i =>
+                    {
+                        var room = $"room {i}";
+                        await _server.OpenRoomAsync(room, new(), _heard.Enqueue);
+                        await Task.WhenAll(
+                            Enumerable
+                                .Range(0, 4)
+                                .Select(p => _server.PublishAsync(room, $"person {p}", Sdp.Offer(), Sdp.Kinds))
+                        );
+                        var leaving = _server.RemoveAsync(room, "person 0");
+                        await _server.EndRoomAsync(room);
+                        await Assert.ThrowsAsync<MediaException>(() => _server.StopAsync(room, "person 1"));
+                        await Task.WhenAny(leaving);
+                    })
+            );
         }
         Assert.Equal((process, 0), (_server.Process, _server.Status.Rooms));
     }
@@ -66,7 +96,8 @@ public sealed class RealJanusTests : IAsyncLifetime
     {
         await _server.OpenRoomAsync("raku", new(), _heard.Enqueue);
         var killed = _server.Process;
-        using (var process = Process.GetProcessById(killed)) process.Kill();
+        using (var process = Process.GetProcessById(killed))
+            process.Kill();
 
         await UntilAsync(() => _heard.Last() is MediaRoomLost, "the loss of the room");
         Assert.Contains("ended with code 137", ((MediaRoomLost)_heard.Last()).Reason, StringComparison.Ordinal);
@@ -78,7 +109,8 @@ public sealed class RealJanusTests : IAsyncLifetime
     public async Task A_Janus_that_hangs_gives_way_to_another()
     {
         var hanging = _server.Process;
-        using (var stop = Process.Start("kill", ["-STOP", $"{hanging}"])) await stop.WaitForExitAsync();
+        using (var stop = Process.Start("kill", ["-STOP", $"{hanging}"]))
+            await stop.WaitForExitAsync();
 
         await UntilAsync(() => !_server.Status.IsHealthy, "an unhealthy server");
         await UntilAsync(() => _server.Status.IsHealthy && _server.Process != hanging, "another Janus");
@@ -88,12 +120,22 @@ public sealed class RealJanusTests : IAsyncLifetime
     [Fact]
     public void Nobody_else_can_read_its_secret_or_reach_its_sockets()
     {
-        if (OperatingSystem.IsWindows()) return;
+        if (OperatingSystem.IsWindows())
+            return;
         var folder = Path.Combine(_data.FullName, "janus");
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(folder));
-        foreach (var file in Directory.GetFiles(folder, "*.jcfg")) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+            File.GetUnixFileMode(folder)
+        );
+        foreach (var file in Directory.GetFiles(folder, "*.jcfg"))
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
     }
 
-    private Task UntilAsync(Func<bool> isSo, string what) => CallSteps.UntilAsync(
-        what, () => Task.FromResult(isSo()), seconds: 5, found: () => $"{_server.Status}, {_heard.LastOrDefault()}");
+    private Task UntilAsync(Func<bool> isSo, string what) =>
+        CallSteps.UntilAsync(
+            what,
+            () => Task.FromResult(isSo()),
+            seconds: 5,
+            found: () => $"{_server.Status}, {_heard.LastOrDefault()}"
+        );
 }

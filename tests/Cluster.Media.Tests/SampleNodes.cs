@@ -32,15 +32,19 @@ internal sealed class SampleNodes : IAsyncDisposable
 
     public NodeProcess this[int node] => _nodes[node];
 
-    public static string UrlOf(int node) => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{8_080 + node}");
+    public static string UrlOf(int node) =>
+        string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{8_080 + node}");
 
     /// <summary>Waits until the nodes are ready, and uses the pages. What goes wrong is printed, with the ends of the logs.</summary>
     /// <returns>0 where all went as it should.</returns>
-    public Task<int> BrowseAsync(IEnumerable<string> arguments, Func<IBrowser, Task> use) => BrowseAsync(async playwright =>
-    {
-        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Chromium, Args = arguments });
-        await use(browser);
-    });
+    public Task<int> BrowseAsync(IEnumerable<string> arguments, Func<IBrowser, Task> use) =>
+        BrowseAsync(async playwright =>
+        {
+            await using var browser = await playwright.Chromium.LaunchAsync(
+                new() { ExecutablePath = Chromium, Args = arguments }
+            );
+            await use(browser);
+        });
 
     /// <summary>The same for a caller that starts its own browsers.</summary>
     public async Task<int> BrowseAsync(Func<IPlaywright, Task> use)
@@ -55,7 +59,8 @@ internal sealed class SampleNodes : IAsyncDisposable
         catch (Exception cause) when (cause is PlaywrightException or TimeoutException or XunitException)
         {
             Console.WriteLine(cause);
-            foreach (var log in Directory.GetFiles(_data.FullName, "*.log").Order()) Console.WriteLine($"{log}:\n{string.Join('\n', File.ReadLines(log).TakeLast(25))}");
+            foreach (var log in Directory.GetFiles(_data.FullName, "*.log").Order())
+                Console.WriteLine($"{log}:\n{string.Join('\n', File.ReadLines(log).TakeLast(25))}");
             return 1;
         }
     }
@@ -68,30 +73,57 @@ internal sealed class SampleNodes : IAsyncDisposable
     }
 
     public void KillJanus(int node) =>
-        Process.GetProcessesByName("janus").Single(p => File.ReadAllText($"/proc/{p.Id}/stat").Split(' ')[3] == $"{this[node].Id}").Kill();
+        Process
+            .GetProcessesByName("janus")
+            .Single(p => File.ReadAllText($"/proc/{p.Id}/stat").Split(' ')[3] == $"{this[node].Id}")
+            .Kill();
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var node in _nodes) await node.KillAsync();
+        foreach (var node in _nodes)
+            await node.KillAsync();
         _data.Delete(recursive: true);
     }
 
     private NodeProcess Start(int node, bool withMedia, string[] more, string[] wrapper)
     {
         string[] media = withMedia
-            ? ["--Cluster:Media:Janus", "janus", "--Cluster:Media:PublicAddress", OwnNetwork.Address, "--Cluster:Media:UdpPorts", $"{20_000 + (1_000 * node)}-{20_999 + (1_000 * node)}"]
+            ?
+            [
+                "--Cluster:Media:Janus",
+                "janus",
+                "--Cluster:Media:PublicAddress",
+                OwnNetwork.Address,
+                "--Cluster:Media:UdpPorts",
+                $"{20_000 + (1_000 * node)}-{20_999 + (1_000 * node)}",
+            ]
             : [];
         string[] command =
         [
-            .. wrapper, "dotnet", Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"), "--urls", UrlOf(node), "--Cluster:Node:Name", $"node{node + 1}",
-            "--Cluster:Data", _data.FullName, "--Cluster:Secret", "only for this test", .. media, .. more,
+            .. wrapper,
+            "dotnet",
+            Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"),
+            "--urls",
+            UrlOf(node),
+            "--Cluster:Node:Name",
+            $"node{node + 1}",
+            "--Cluster:Data",
+            _data.FullName,
+            "--Cluster:Secret",
+            "only for this test",
+            .. media,
+            .. more,
         ];
         _commands[node] = command;
         return Start(node);
     }
 
     private NodeProcess Start(int node) =>
-        NodeProcess.Start(_commands[node][0], _commands[node][1..], Path.Combine(_data.FullName, $"node{node + 1}.log"));
+        NodeProcess.Start(
+            _commands[node][0],
+            _commands[node][1..],
+            Path.Combine(_data.FullName, $"node{node + 1}.log")
+        );
 
     private async Task ReadyAsync(int node)
     {
@@ -100,13 +132,15 @@ internal sealed class SampleNodes : IAsyncDisposable
         {
             try
             {
-                if ((await http.GetAsync(new Uri($"{Urls(node)}/health/ready"))).IsSuccessStatusCode) return;
+                if ((await http.GetAsync(new Uri($"{Urls(node)}/health/ready"))).IsSuccessStatusCode)
+                    return;
             }
             catch (HttpRequestException)
             {
                 // It does not listen yet.
             }
-            if (watch.Elapsed > TimeSpan.FromSeconds(40)) throw new TimeoutException($"Node {node + 1} was not ready after 40 s.");
+            if (watch.Elapsed > TimeSpan.FromSeconds(40))
+                throw new TimeoutException($"Node {node + 1} was not ready after 40 s.");
         }
     }
 }

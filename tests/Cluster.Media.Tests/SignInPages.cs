@@ -16,11 +16,27 @@ internal static class SignInPages
         var folder = Directory.CreateTempSubdirectory("actorcluster-certificate-");
         try
         {
-            var (certificate, key) = (Path.Combine(folder.FullName, "cert.pem"), Path.Combine(folder.FullName, "key.pem"));
+            var (certificate, key) = (
+                Path.Combine(folder.FullName, "cert.pem"),
+                Path.Combine(folder.FullName, "key.pem")
+            );
             await MakeCertificateAsync(certificate, key);
             await using var nodes = new SampleNodes(
-                1, withMedia: false, "--urls", $"{SampleNodes.UrlOf(0)};{Url}", "--Cluster:Node:Clients", Url, "--Kestrel:Certificates:Default:Path", certificate, "--Kestrel:Certificates:Default:KeyPath", key,
-                "--SignIn:Proxy:From", "10.9.9.9", "--SignIn:Proxy:Header", "X-User");
+                1,
+                withMedia: false,
+                "--urls",
+                $"{SampleNodes.UrlOf(0)};{Url}",
+                "--Cluster:Node:Clients",
+                Url,
+                "--Kestrel:Certificates:Default:Path",
+                certificate,
+                "--Kestrel:Certificates:Default:KeyPath",
+                key,
+                "--SignIn:Proxy:From",
+                "10.9.9.9",
+                "--SignIn:Proxy:Header",
+                "X-User"
+            );
             return await nodes.BrowseAsync([], async browser =>
             {
                 await ChatAsync(browser);
@@ -53,7 +69,15 @@ internal static class SignInPages
     /// <summary>The server's words are no JSON here.</summary>
     private static async Task BeRefusedAsync(IBrowser browser)
     {
-        var page = await (await browser.NewContextAsync(new() { IgnoreHTTPSErrors = true, ExtraHTTPHeaders = new Dictionary<string, string> { ["X-User"] = "ann" } })).NewPageAsync();
+        var page = await (
+            await browser.NewContextAsync(
+                new()
+                {
+                    IgnoreHTTPSErrors = true,
+                    ExtraHTTPHeaders = new Dictionary<string, string> { ["X-User"] = "ann" },
+                }
+            )
+        ).NewPageAsync();
         await page.GotoAsync($"{Url}/sign-in.html");
         await Expect(page.Locator("#notice")).ToContainTextAsync("The header X-User is believed from the proxy alone");
         Console.WriteLine("who sends a header of the proxy's is told why he is refused");
@@ -64,7 +88,10 @@ internal static class SignInPages
         using var keys = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName("localhost");
-        var request = new CertificateRequest("CN=localhost", keys, HashAlgorithmName.SHA256) { CertificateExtensions = { names.Build() } };
+        var request = new CertificateRequest("CN=localhost", keys, HashAlgorithmName.SHA256)
+        {
+            CertificateExtensions = { names.Build() },
+        };
         using var made = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         await File.WriteAllTextAsync(certificate, made.ExportCertificatePem());
         await File.WriteAllTextAsync(key, keys.ExportPkcs8PrivateKeyPem());

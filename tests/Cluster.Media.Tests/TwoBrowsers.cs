@@ -30,14 +30,32 @@ internal static class TwoBrowsers
         var folder = Directory.CreateTempSubdirectory("actorcluster-coturn-");
         string[] settings =
         [
-            "-n", "--no-cli", "--no-tls", "--no-dtls", $"--listening-ip={Address}", $"--relay-ip={Address}",
-            "--min-port=10000", "--max-port=10999", "--use-auth-secret", $"--static-auth-secret={Secret}", "--realm=test", "--log-file=stdout",
-            $"--pidfile={folder.FullName}/pid", $"--db={folder.FullName}/turndb",
+            "-n",
+            "--no-cli",
+            "--no-tls",
+            "--no-dtls",
+            $"--listening-ip={Address}",
+            $"--relay-ip={Address}",
+            "--min-port=10000",
+            "--max-port=10999",
+            "--use-auth-secret",
+            $"--static-auth-secret={Secret}",
+            "--realm=test",
+            "--log-file=stdout",
+            $"--pidfile={folder.FullName}/pid",
+            $"--db={folder.FullName}/turndb",
         ];
         await using var coturn = NodeProcess.Start("turnserver", settings, Path.Combine(folder.FullName, "coturn.log"));
         await using var nodes = new SampleNodes(
-            4, withMedia: true, "--Cluster:Media:PublicAddress", Address,
-            "--Cluster:Media:IceServers", $"turn:{Address}:3478?transport=udp", "--Cluster:Media:TurnSecret", Secret);
+            4,
+            withMedia: true,
+            "--Cluster:Media:PublicAddress",
+            Address,
+            "--Cluster:Media:IceServers",
+            $"turn:{Address}:3478?transport=udp",
+            "--Cluster:Media:TurnSecret",
+            Secret
+        );
         var code = await nodes.BrowseAsync(Meeting.Arguments, browser => MeetAsync(nodes, browser));
         folder.Delete(recursive: true);
         return code;
@@ -62,7 +80,9 @@ internal static class TwoBrowsers
         async Task JoinAsync(string conference, int node)
         {
             await firefox.GoToAsync(AddressOf(node, "fox", conference));
-            await UntilAsync("Firefox shows its preview", async () => await firefox.EvaluateAsync("document.querySelector('#mirror').videoWidth > 0") == "true");
+            await UntilAsync("Firefox shows its preview", async () =>
+                await firefox.EvaluateAsync("document.querySelector('#mirror').videoWidth > 0") == "true"
+            );
             await chromium.GotoAsync(AddressOf(node, "ann", conference));
             await chromium.JoinCallAsync();
             await firefox.EvaluateAsync("document.querySelector('#join').click()");
@@ -84,11 +104,16 @@ internal static class TwoBrowsers
             {
                 await Task.WhenAll(
                     UntilAsync($"Chromium sees and hears Firefox {how}", () => chromium.EvaluateAsync<bool>("flows()")),
-                    UntilAsync($"Firefox sees and hears Chromium {how}", async () => await firefox.EvaluateAsync("flows()") == "true"));
+                    UntilAsync($"Firefox sees and hears Chromium {how}", async () =>
+                        await firefox.EvaluateAsync("flows()") == "true"
+                    )
+                );
             }
             catch (TimeoutException)
             {
-                Console.WriteLine($"Chromium: {await chromium.EvaluateAsync<string>(Trouble)}\nFirefox: {await firefox.EvaluateAsync(Trouble)}");
+                Console.WriteLine(
+                    $"Chromium: {await chromium.EvaluateAsync<string>(Trouble)}\nFirefox: {await firefox.EvaluateAsync(Trouble)}"
+                );
                 throw;
             }
             Console.WriteLine($"picture and sound both ways {how}: confirmed after {watch.Elapsed.TotalSeconds:0} s");

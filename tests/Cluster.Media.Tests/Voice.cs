@@ -5,7 +5,8 @@ namespace ActorCluster.Media.Tests;
 /// <summary>What the browser takes for a microphone: two seconds of a tone as loud as somebody who speaks, two of silence.</summary>
 internal static class Voice
 {
-    private const int Rate = 8_000, Seconds = 4;
+    private const int Rate = 8_000,
+        Seconds = 4;
 
     public static void Write(string path)
     {
@@ -22,6 +23,7 @@ internal static class Voice
         file.Write((short)16); // 16 bits each.
         file.Write("data"u8);
         file.Write(Rate * Seconds * 2);
-        for (var i = 0; i < Rate * Seconds; i++) file.Write((short)(i < Rate * Seconds / 2 ? 1_500 * Math.Sin(2 * Math.PI * 300 * i / Rate) : 0));
+        for (var i = 0; i < Rate * Seconds; i++)
+            file.Write((short)(i < Rate * Seconds / 2 ? 1_500 * Math.Sin(2 * Math.PI * 300 * i / Rate) : 0));
     }
 }

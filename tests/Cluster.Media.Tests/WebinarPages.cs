@@ -33,7 +33,8 @@ internal static class WebinarPages
         await viewer.ReadsAsync("#waits", $"The conference starts on Mar 17, {DateTime.UtcNow.Year + 2}, 9:30");
         Console.WriteLine("a user who waits for the start reads its time");
 
-        await host.EvaluateAsync("""
+        await host.EvaluateAsync(
+            """
             async name => {
               const { ClusterClient } = await import('/actor-cluster-client.js');
               const client = new ClusterClient({ hosts: [location.origin], user: 'ann' });
@@ -41,7 +42,9 @@ internal static class WebinarPages
               await client.conference(name, {}).do({ act: 'start' });
               client.close();
             }
-            """, Name);
+            """,
+            Name
+        );
         await viewer.ReadsAsync("#facts", "2 people · You are in the audience");
         await Expect(viewer.Locator("#camera")).ToBeHiddenAsync();
         await viewer.ClickAsync("#hand");
@@ -50,7 +53,12 @@ internal static class WebinarPages
         await host.LooksGoodAsync("a webinar with a raised hand");
         await host.GetByRole(AriaRole.Button, new() { Name = "Bring on stage" }).ClickAsync();
         await viewer.ReadsAsync("#notice", "You are on stage");
-        Assert.Equal(0, await viewer.EvaluateAsync<int>("connections.flatMap(c => c.getSenders()).filter(sender => sender.track).length"));
+        Assert.Equal(
+            0,
+            await viewer.EvaluateAsync<int>(
+                "connections.flatMap(c => c.getSenders()).filter(sender => sender.track).length"
+            )
+        );
         await viewer.ClickAsync("#camera");
         await host.SeesAsync("bob");
         Console.WriteLine("a host brings a raised hand on stage, and nothing is sent until that user turns it on");
@@ -59,7 +67,11 @@ internal static class WebinarPages
         await host.ClickAsync("#show-people");
         await host.GetByRole(AriaRole.Button, new() { Name = "Move to the audience" }).ClickAsync();
         await Expect(host.Locator("#roster li")).ToHaveCountAsync(1);
-        await UntilAsync("the server ends the connection", () => viewer.EvaluateAsync<string>("sent()"), state => state == "closed");
+        await UntilAsync(
+            "the server ends the connection",
+            () => viewer.EvaluateAsync<string>("sent()"),
+            state => state == "closed"
+        );
         Console.WriteLine("the server cuts off a page that goes on sending off the stage");
     }
 }

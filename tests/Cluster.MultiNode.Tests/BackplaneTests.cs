@@ -19,10 +19,12 @@ public sealed class BackplaneTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         await using var cluster = new SampleCluster(0, postgres: server.ConnectionString);
-        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", HubServer.Flag, "true"));
+        for (var i = 1; i <= 3; i++)
+            cluster.Nodes.Add(cluster.Add($"node{i}", HubServer.Flag, "true"));
         cluster.Nodes.ForEach(node => node.Release = typeof(HubServer).Assembly.Location);
         await cluster.StartAsync();
-        await using Speaker doomed = await Speaker.JoinAsync(cluster[0], 0), ann = await Speaker.JoinAsync(cluster[1], 1),
+        await using Speaker doomed = await Speaker.JoinAsync(cluster[0], 0),
+            ann = await Speaker.JoinAsync(cluster[1], 1),
             bob = await Speaker.JoinAsync(cluster[2], 2);
         using var stop = new CancellationTokenSource();
         var talking = Task.WhenAll(ann.TalkAsync(stop.Token), bob.TalkAsync(stop.Token));
@@ -38,7 +40,12 @@ public sealed class BackplaneTests(ITestOutputHelper output)
         await GoesOnAsync("after the kill");
 
         server.Stop();
-        await Await.UntilAsync("node2 misses the database", s_limit, async () => !await cluster[1].IsReadyAsync(), cluster[1].DescribeAsync);
+        await Await.UntilAsync(
+            "node2 misses the database",
+            s_limit,
+            async () => !await cluster[1].IsReadyAsync(),
+            cluster[1].DescribeAsync
+        );
         await using var newcomer = await Speaker.JoinAsync(cluster[2], 3);
         await GoesOnAsync("without the database");
         Assert.NotEmpty(newcomer.From(ann));
@@ -63,11 +70,18 @@ public sealed class BackplaneTests(ITestOutputHelper output)
         Task GoesOnAsync(string when)
         {
             var (fromAnn, fromBob) = (ann.Said + 200, bob.Said + 200);
-            return UntilAsync($"the talk goes on {when}", () => bob.From(ann).Count >= fromAnn && ann.From(bob).Count >= fromBob);
+            return UntilAsync($"the talk goes on {when}", () =>
+                bob.From(ann).Count >= fromAnn && ann.From(bob).Count >= fromBob
+            );
         }
 
         Task UntilAsync(string expected, Func<bool> holds) =>
-            Await.UntilAsync(expected, s_limit, () => Task.FromResult(holds()), async () => $"{talking.Exception} {await cluster[1].DescribeAsync()}");
+            Await.UntilAsync(
+                expected,
+                s_limit,
+                () => Task.FromResult(holds()),
+                async () => $"{talking.Exception} {await cluster[1].DescribeAsync()}"
+            );
     }
 
     private sealed class Speaker(HubConnection hub, int id) : IAsyncDisposable
@@ -85,7 +99,10 @@ public sealed class BackplaneTests(ITestOutputHelper output)
 
         public static async Task<Speaker> JoinAsync(SampleNode node, int id)
         {
-            var hub = new HubConnectionBuilder().WithUrl(new Uri(node.Clients, "/hub")).AddJsonProtocol(HubServer.WithReflection).Build();
+            var hub = new HubConnectionBuilder()
+                .WithUrl(new Uri(node.Clients, "/hub"))
+                .AddJsonProtocol(HubServer.WithReflection)
+                .Build();
             var speaker = new Speaker(hub, id);
             hub.On("Said", (int sender, int number) => speaker._heard.Enqueue((sender, number)));
             hub.On<int>("Ask", () =>
@@ -98,7 +115,8 @@ public sealed class BackplaneTests(ITestOutputHelper output)
             return speaker;
         }
 
-        public List<int> From(Speaker sender) => [.. _heard.Where(said => said.Sender == sender.Id).Select(said => said.Number)];
+        public List<int> From(Speaker sender) =>
+            [.. _heard.Where(said => said.Sender == sender.Id).Select(said => said.Number)];
 
         public async Task TalkAsync(CancellationToken stop)
         {

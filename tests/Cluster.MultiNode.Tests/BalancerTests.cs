@@ -16,25 +16,45 @@ public sealed class BalancerTests
     public async Task Behind_HAProxy_and_nginx_people_sign_in_spread_over_three_nodes_and_outlive_one()
     {
         await using var cluster = new SampleCluster(0);
-        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", "--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Proxy:Header", "X-Forwarded-User", "--SignIn:Register", "true"));
+        for (var i = 1; i <= 3; i++)
+            cluster.Nodes.Add(
+                cluster.Add(
+                    $"node{i}",
+                    "--SignIn:Proxy:From",
+                    "127.0.0.1",
+                    "--SignIn:Proxy:Header",
+                    "X-Forwarded-User",
+                    "--SignIn:Register",
+                    "true"
+                )
+            );
         await cluster.StartAsync();
         int[] ports = [TestPorts.Next(), TestPorts.Next()];
-        await using Balancer haproxy = new("haproxy", ports[0], cluster), nginx = new("nginx", ports[1], cluster);
+        await using Balancer haproxy = new("haproxy", ports[0], cluster),
+            nginx = new("nginx", ports[1], cluster);
         var (ann, bob) = (await SignInAsync(haproxy, "ann"), await SignInAsync(nginx, "bob"));
 
         var kept = ann.GetAllCookies()["node"]!.Value;
-        for (var i = 0; i < 3; i++) await (await AtAsync(kept, () => haproxy.Client(ann), tries: 1)).DisposeAsync();
+        for (var i = 0; i < 3; i++)
+            await (await AtAsync(kept, () => haproxy.Client(ann), tries: 1)).DisposeAsync();
         foreach (var node in cluster.Nodes)
         {
             await (await AtAsync(node.Name, () => haproxy.Client(Without("node", ann)), tries: 3)).DisposeAsync();
             await (await AtAsync(node.Name, () => nginx.Client(bob), tries: 60)).DisposeAsync();
         }
 
-        await using ClusterClient first = await AtAsync(kept, () => haproxy.Client(ann), tries: 1), second = await AtAsync(kept, () => nginx.Client(bob), tries: 60);
+        await using ClusterClient first = await AtAsync(kept, () => haproxy.Client(ann), tries: 1),
+            second = await AtAsync(kept, () => nginx.Client(bob), tries: 60);
         await first.JoinAsync("lobby").WaitAsync(Patience);
         await second.JoinAsync("lobby").WaitAsync(Patience);
         await cluster.Nodes.Single(n => n.Name == kept).KillAsync();
-        Assert.Equal((3, 4), (await first.SayAsync("lobby", "Still here?").WaitAsync(Patience), await second.SayAsync("lobby", "Yes.").WaitAsync(Patience)));
+        Assert.Equal(
+            (3, 4),
+            (
+                await first.SayAsync("lobby", "Still here?").WaitAsync(Patience),
+                await second.SayAsync("lobby", "Yes.").WaitAsync(Patience)
+            )
+        );
     }
 
     [Fact]
@@ -43,9 +63,18 @@ public sealed class BalancerTests
         await using var cluster = new SampleCluster(0);
         var share = Directory.CreateDirectory(cluster.Folder.At("share")).FullName;
         string[] settings =
-            ["--SignIn:Proxy:From", "127.0.0.1", "--SignIn:Register", "true", "--Cluster:Files:Store", "folder", "--Cluster:Files:Folder",
-                share];
-        for (var i = 1; i <= 3; i++) cluster.Nodes.Add(cluster.Add($"node{i}", settings));
+        [
+            "--SignIn:Proxy:From",
+            "127.0.0.1",
+            "--SignIn:Register",
+            "true",
+            "--Cluster:Files:Store",
+            "folder",
+            "--Cluster:Files:Folder",
+            share,
+        ];
+        for (var i = 1; i <= 3; i++)
+            cluster.Nodes.Add(cluster.Add($"node{i}", settings));
         await cluster.StartAsync();
         await using var nginx = new Balancer("nginx", TestPorts.Next(), cluster);
         var ann = await SignInAsync(nginx, "ann");
@@ -53,9 +82,16 @@ public sealed class BalancerTests
         await client.ConnectAsync();
         await client.JoinAsync("lobby");
         using var browser = nginx.Browser(ann);
-        using var stored = await browser.PostAsync("/api/chat/rooms/lobby/files?filename=cat.png", new ByteArrayContent([1, 2, 3]));
+        using var stored = await browser.PostAsync(
+            "/api/chat/rooms/lobby/files?filename=cat.png",
+            new ByteArrayContent([1, 2, 3])
+        );
         var file = (string)JsonNode.Parse(await stored.Content.ReadAsStringAsync())!["id"]!;
-        using var message = new StringContent($$"""{"text":"","files":["{{file}}"]}""", Encoding.UTF8, "application/json");
+        using var message = new StringContent(
+            $$"""{"text":"","files":["{{file}}"]}""",
+            Encoding.UTF8,
+            "application/json"
+        );
         (await browser.PostAsync("/api/chat/rooms/lobby/messages", message)).EnsureSuccessStatusCode();
         Assert.Equal([1, 2, 3], await browser.GetByteArrayAsync($"/api/chat/rooms/lobby/files/{file}"));
 
@@ -63,7 +99,10 @@ public sealed class BalancerTests
 
         for (var i = 0; i < 5; i++)
         {
-            Assert.Equal(HttpStatusCode.ServiceUnavailable, (await browser.GetAsync($"/api/chat/rooms/lobby/files/{file}")).StatusCode);
+            Assert.Equal(
+                HttpStatusCode.ServiceUnavailable,
+                (await browser.GetAsync($"/api/chat/rooms/lobby/files/{file}")).StatusCode
+            );
             Assert.Equal(HttpStatusCode.OK, (await browser.GetAsync("/")).StatusCode);
         }
     }
@@ -75,9 +114,21 @@ public sealed class BalancerTests
         using var browser = balancer.Browser(cookies);
         browser.DefaultRequestHeaders.Add("X-Forwarded-Proto", "http");
         browser.DefaultRequestHeaders.Add("X-Forwarded-User", "boss");
-        Assert.Contains("\"user\":null", await browser.GetStringAsync("/account/me?user=operator"), StringComparison.Ordinal);
-        foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" }) Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
-        using var made = await browser.PostAsync("/account/register", new StringContent($$"""{"name":"{{name}}","password":"only for these tests"}""", Encoding.UTF8, "application/json"));
+        Assert.Contains(
+            "\"user\":null",
+            await browser.GetStringAsync("/account/me?user=operator"),
+            StringComparison.Ordinal
+        );
+        foreach (var inside in new[] { "/Cluster/Status", "/health/ready", "/CAMServer/healthcheck" })
+            Assert.Equal(HttpStatusCode.Forbidden, (await browser.GetAsync(inside)).StatusCode);
+        using var made = await browser.PostAsync(
+            "/account/register",
+            new StringContent(
+                $$"""{"name":"{{name}}","password":"only for these tests"}""",
+                Encoding.UTF8,
+                "application/json"
+            )
+        );
         Assert.True(made.IsSuccessStatusCode, await made.Content.ReadAsStringAsync());
         Assert.All(cookies.GetAllCookies(), cookie => Assert.True(cookie.Secure, cookie.Name));
         return cookies;
@@ -89,7 +140,8 @@ public sealed class BalancerTests
         {
             var client = make();
             await client.ConnectAsync().WaitAsync(Patience);
-            if (client.Node == node) return client;
+            if (client.Node == node)
+                return client;
             await client.DisposeAsync();
         }
         throw new InvalidOperationException($"None of {tries} connections came to {node}.");
@@ -98,7 +150,8 @@ public sealed class BalancerTests
     private static CookieContainer Without(string name, CookieContainer cookies)
     {
         var rest = new CookieContainer();
-        foreach (var cookie in cookies.GetAllCookies().Where(c => c.Name != name)) rest.Add(cookie);
+        foreach (var cookie in cookies.GetAllCookies().Where(c => c.Name != name))
+            rest.Add(cookie);
         return rest;
     }
 }

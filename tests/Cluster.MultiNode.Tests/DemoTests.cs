@@ -22,7 +22,8 @@ public sealed class DemoTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Duration.Name, Duration.Long)]
-    public async Task Restarting_all_nodes_in_turn_is_not_noticed() => await RunAsync("--nodes", "2", "--rolling", "--events", "1500");
+    public async Task Restarting_all_nodes_in_turn_is_not_noticed() =>
+        await RunAsync("--nodes", "2", "--rolling", "--events", "1500");
 
     [Fact]
     public async Task A_message_that_a_store_has_lost_turns_the_demo_red()
@@ -36,7 +37,20 @@ public sealed class DemoTests(ITestOutputHelper output)
     {
         var (code, report) = await DemoAsync(SampleNode.Assembly, arguments);
         Assert.Equal(0, code);
-        foreach (var figure in new[] { "lost", "duplicated", "outOfOrder", "noticesMissing", "strays", "unasked", "digestsWrong", "clientErrors" }) Assert.Equal(0, report.GetProperty(figure).GetInt64());
+        foreach (
+            var figure in new[]
+            {
+                "lost",
+                "duplicated",
+                "outOfOrder",
+                "noticesMissing",
+                "strays",
+                "unasked",
+                "digestsWrong",
+                "clientErrors",
+            }
+        )
+            Assert.Equal(0, report.GetProperty(figure).GetInt64());
         Assert.True(report.GetProperty("acknowledged").GetInt64() > 100, "Too little was said to tell anything.");
         return report;
     }
@@ -46,12 +60,23 @@ public sealed class DemoTests(ITestOutputHelper output)
         using var folder = new TestFolder();
         var log = folder.At("demo.log");
         // What it keeps of a run that is not clean goes with the test; the findings are in its output.
-        string[] all = [$"TMPDIR={folder.Path}", "dotnet", Path.Combine(AppContext.BaseDirectory, "Cluster.Demo.dll"), "--sample", sample, "--json", .. arguments];
+        string[] all =
+        [
+            $"TMPDIR={folder.Path}",
+            "dotnet",
+            Path.Combine(AppContext.BaseDirectory, "Cluster.Demo.dll"),
+            "--sample",
+            sample,
+            "--json",
+            .. arguments,
+        ];
         await using var demo = NodeProcess.Start("env", all, log);
         if (await demo.WaitAsync(Limit) is not { } code)
         {
             await demo.StopAsync(TimeSpan.FromSeconds(30)); // It stops its nodes when it is stopped.
-            throw new TimeoutException($"The demo did not end within {Limit.TotalSeconds} s: {await File.ReadAllTextAsync(log)}");
+            throw new TimeoutException(
+                $"The demo did not end within {Limit.TotalSeconds} s: {await File.ReadAllTextAsync(log)}"
+            );
         }
         var text = await File.ReadAllTextAsync(log);
         output.WriteLine(text);

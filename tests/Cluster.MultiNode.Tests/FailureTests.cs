@@ -23,13 +23,15 @@ public sealed class FailureTests(ITestOutputHelper output)
         Assert.Equal("node3", await cluster[2].MembersUpAsync());
 
         await cluster[2].KillAsync();
-        foreach (var index in new[] { 1, 2, 0 }) await cluster[index].StartAsync();
+        foreach (var index in new[] { 1, 2, 0 })
+            await cluster[index].StartAsync();
         // From the start of the first process, the start of the runtime included.
         var first = await Task.WhenAny(cluster.Nodes.Select(n => n.ReadyAsync(TimeSpan.FromSeconds(20))));
         output.WriteLine($"first node ready after {(await first).TotalMilliseconds:0} ms");
         served = await talk.GoesOnAsync("after all nodes were killed", TimeSpan.FromSeconds(15), 5);
         output.WriteLine($"all users served after another {served.TotalMilliseconds:0} ms, {talk.TakeLongestWait()}");
-        foreach (var node in cluster.Nodes) await node.ReadyAsync(TimeSpan.FromSeconds(20));
+        foreach (var node in cluster.Nodes)
+            await node.ReadyAsync(TimeSpan.FromSeconds(20));
 
         await talk.EndAsync();
         Assert.Equal("", await cluster.StopAsync());
@@ -48,18 +50,34 @@ public sealed class FailureTests(ITestOutputHelper output)
 
         await cluster.PauseAsync(cluster[0]);
         await cluster[1].KillAsync();
-        var served = await talk.GoesOnAsync("after the oldest was frozen and another one killed", TimeSpan.FromSeconds(12), 5, except: cluster[0]);
+        var served = await talk.GoesOnAsync(
+            "after the oldest was frozen and another one killed",
+            TimeSpan.FromSeconds(12),
+            5,
+            except: cluster[0]
+        );
         output.WriteLine($"all users served after {served.TotalMilliseconds:0} ms, {talk.TakeLongestWait()}");
         Assert.Equal("node3", await cluster[2].MembersUpAsync());
 
         cluster[0].Resume();
-        await Await.UntilAsync("node1 is a new life", TimeSpan.FromSeconds(20), async () => await cluster[0].IncarnationAsync() > before && await cluster[0].IsReadyAsync(), cluster[0].DescribeAsync);
+        await Await.UntilAsync(
+            "node1 is a new life",
+            TimeSpan.FromSeconds(20),
+            async () => await cluster[0].IncarnationAsync() > before && await cluster[0].IsReadyAsync(),
+            cluster[0].DescribeAsync
+        );
         await talk.GoesOnAsync("after the pause", TimeSpan.FromSeconds(15), 5);
         Assert.False(cluster[0].Process.HasExited);
         // A life that ended holds nothing: neither threads nor files pile up.
         await Await.UntilAsync(
-            $"node1 holds about what it held before ({held})", TimeSpan.FromSeconds(30),
-            () => Task.FromResult(cluster[0].Holdings() is var now && now.Threads <= held.Threads + 12 && now.Files <= held.Files + 12), () => Task.FromResult(cluster[0].Holdings().ToString()));
+            $"node1 holds about what it held before ({held})",
+            TimeSpan.FromSeconds(30),
+            () =>
+                Task.FromResult(
+                    cluster[0].Holdings() is var now && now.Threads <= held.Threads + 12 && now.Files <= held.Files + 12
+                ),
+            () => Task.FromResult(cluster[0].Holdings().ToString())
+        );
 
         await talk.EndAsync();
         cluster.Nodes.RemoveAt(1);
@@ -86,10 +104,18 @@ public sealed class FailureTests(ITestOutputHelper output)
 
         await BeginsTermAsync(2);
 
-        Task BeginsTermAsync(int term) => Await.UntilAsync(
-            $"term {term} begins", TimeSpan.FromSeconds(30),
-            () => Task.FromResult(node.Lines.Any(line => line.Contains($"node-controller begins term {term}", StringComparison.Ordinal))),
-            node.DescribeAsync);
+        Task BeginsTermAsync(int term) =>
+            Await.UntilAsync(
+                $"term {term} begins",
+                TimeSpan.FromSeconds(30),
+                () =>
+                    Task.FromResult(
+                        node.Lines.Any(line =>
+                            line.Contains($"node-controller begins term {term}", StringComparison.Ordinal)
+                        )
+                    ),
+                node.DescribeAsync
+            );
     }
 
     [Fact]
@@ -105,10 +131,17 @@ public sealed class FailureTests(ITestOutputHelper output)
         await using (var user = await RawClient.ConnectAsync(cluster[1], "user1"))
         {
             var refusal = await user.CommandAsync("say", "all", "while nobody can write", orRefusal: true);
-            Assert.Equal(("err", true), (refusal.GetProperty("op").GetString(), refusal.GetProperty("retry").GetBoolean()));
+            Assert.Equal(
+                ("err", true),
+                (refusal.GetProperty("op").GetString(), refusal.GetProperty("retry").GetBoolean())
+            );
         }
         await cluster[0].KillAsync();
-        var served = await talk.GoesOnAsync("after the kill of the node that stood in a write", TimeSpan.FromSeconds(15), 5);
+        var served = await talk.GoesOnAsync(
+            "after the kill of the node that stood in a write",
+            TimeSpan.FromSeconds(15),
+            5
+        );
         output.WriteLine($"all users served {served.TotalMilliseconds:0} ms after the kill, {talk.TakeLongestWait()}");
 
         await talk.EndAsync();

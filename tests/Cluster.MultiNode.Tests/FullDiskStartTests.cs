@@ -8,7 +8,7 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class FullDiskStartTests
 {
     [Theory]
-    [InlineData(true)]  // The sample keeps its secret there.
+    [InlineData(true)] // The sample keeps its secret there.
     [InlineData(false)] // The store alone.
     public async Task A_node_waits_for_room(bool needsSecret)
     {
@@ -16,10 +16,21 @@ public sealed class FullDiskStartTests
         await using var disk = await SmallDisk.MountAsync(folder.Path, megabytes: 4);
         disk.Fill();
         await using var cluster = new SampleCluster(0, disk.At("cluster.db"));
-        var node = cluster.Add("node1", "--Cluster:Data", disk.At("data"), "--Cluster:Secret", needsSecret ? null : SampleCluster.Secret);
+        var node = cluster.Add(
+            "node1",
+            "--Cluster:Data",
+            disk.At("data"),
+            "--Cluster:Secret",
+            needsSecret ? null : SampleCluster.Secret
+        );
         cluster.Nodes.Add(node);
         await node.StartAsync();
-        await Await.UntilAsync("node1 says that it waits for room", TimeSpan.FromSeconds(30), () => Task.FromResult(Complaints(node) > 0), () => Task.FromResult(node.Log));
+        await Await.UntilAsync(
+            "node1 says that it waits for room",
+            TimeSpan.FromSeconds(30),
+            () => Task.FromResult(Complaints(node) > 0),
+            () => Task.FromResult(node.Log)
+        );
         // It tries twice a second: by now it has been refused several times, and has neither ended nor said so again.
         await Assert.ThrowsAnyAsync<Exception>(() => node.ReadyAsync(TimeSpan.FromSeconds(2)));
         Assert.Equal(1, Complaints(node));
@@ -29,5 +40,9 @@ public sealed class FullDiskStartTests
         Assert.Equal("", await cluster.StopAsync());
     }
 
-    private static int Complaints(SampleNode node) => node.Lines.Count(l => l.Contains("The start waits: ", StringComparison.Ordinal) && l.Contains("full", StringComparison.OrdinalIgnoreCase));
+    private static int Complaints(SampleNode node) =>
+        node.Lines.Count(l =>
+            l.Contains("The start waits: ", StringComparison.Ordinal)
+            && l.Contains("full", StringComparison.OrdinalIgnoreCase)
+        );
 }

@@ -31,36 +31,75 @@ public sealed class FullDiskTests(ITestOutputHelper output)
         }
 
         await using var hook = await ListenAsync();
-        await using var cluster = new SampleCluster(0, disk.At("cluster.db"), server is null ? null : $"{server.ConnectionString};Database=small");
-        cluster.Nodes.Add(cluster.Add("node1", "--Cluster:Notify:Webhook:Url", hook.Urls.Single(), "--Cluster:Notify:Webhook:Secret", "a secret of its own"));
+        await using var cluster = new SampleCluster(
+            0,
+            disk.At("cluster.db"),
+            server is null ? null : $"{server.ConnectionString};Database=small"
+        );
+        cluster.Nodes.Add(
+            cluster.Add(
+                "node1",
+                "--Cluster:Notify:Webhook:Url",
+                hook.Urls.Single(),
+                "--Cluster:Notify:Webhook:Secret",
+                "a secret of its own"
+            )
+        );
         await cluster.StartAsync();
         var node = cluster[0];
         await using var user = await RawClient.ConnectAsync(node, "user");
         await user.CommandAsync("join", "full");
 
         disk.Fill();
-        await Await.UntilAsync("a message is refused", TimeSpan.FromSeconds(60), async () => !await SayAsync(user), node.DescribeAsync);
+        await Await.UntilAsync(
+            "a message is refused",
+            TimeSpan.FromSeconds(60),
+            async () => !await SayAsync(user),
+            node.DescribeAsync
+        );
         var reported = await Await.UntilAsync(
-            "readiness, a finding, the log and the webhook tell of it", TimeSpan.FromSeconds(15),
-            async () => !await node.IsReadyAsync() && $"{await node.StatusAsync()}".Contains("writes-fail", StringComparison.Ordinal)
-                && node.Lines.Any(line => !line.Contains(" info: ", StringComparison.Ordinal) && line.Contains("cannot be stored", StringComparison.Ordinal))
+            "readiness, a finding, the log and the webhook tell of it",
+            TimeSpan.FromSeconds(15),
+            async () =>
+                !await node.IsReadyAsync()
+                && $"{await node.StatusAsync()}".Contains("writes-fail", StringComparison.Ordinal)
+                && node.Lines.Any(line =>
+                    !line.Contains(" info: ", StringComparison.Ordinal)
+                    && line.Contains("cannot be stored", StringComparison.Ordinal)
+                )
                 && _posted.Any(post => post.Contains("\"store\"", StringComparison.Ordinal)),
-            async () => $"{await node.DescribeAsync()} Posted: {string.Join(' ', _posted)}");
+            async () => $"{await node.DescribeAsync()} Posted: {string.Join(' ', _posted)}"
+        );
 
         using var http = new HttpClient();
-        var page = await http.GetStringAsync(new Uri(node.Clients, "/cluster/api/nodes?user=operator"), TestContext.Current.CancellationToken);
+        var page = await http.GetStringAsync(
+            new Uri(node.Clients, "/cluster/api/nodes?user=operator"),
+            TestContext.Current.CancellationToken
+        );
         Assert.Contains("Messages cannot be stored", page, StringComparison.Ordinal);
 
         disk.Free();
-        var back = await Await.UntilAsync("service is back", TimeSpan.FromSeconds(5), async () =>
-            await SayAsync(user) && await node.IsReadyAsync(), node.DescribeAsync);
+        var back = await Await.UntilAsync(
+            "service is back",
+            TimeSpan.FromSeconds(5),
+            async () => await SayAsync(user) && await node.IsReadyAsync(),
+            node.DescribeAsync
+        );
         output.WriteLine($"reported after {reported.TotalMilliseconds:0} ms, back after {back.TotalMilliseconds:0} ms");
         Assert.Equal("", await cluster.StopAsync());
     }
 
     private static async Task<bool> SayAsync(RawClient user) =>
-        (await user.CommandAsync("say", "full", Convert.ToHexString(System.Security.Cryptography.RandomNumberGenerator.GetBytes(3_900)), orRefusal: true))
-            .GetProperty("op").GetString() == "ok";
+        (
+            await user.CommandAsync(
+                "say",
+                "full",
+                Convert.ToHexString(System.Security.Cryptography.RandomNumberGenerator.GetBytes(3_900)),
+                orRefusal: true
+            )
+        )
+            .GetProperty("op")
+            .GetString() == "ok";
 
     private async Task<WebApplication> ListenAsync()
     {
@@ -68,7 +107,9 @@ public sealed class FullDiskTests(ITestOutputHelper output)
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         var app = builder.Build();
-        app.MapPost("/", async (HttpRequest request) => _posted.Enqueue(await new StreamReader(request.Body).ReadToEndAsync()));
+        app.MapPost("/", async (HttpRequest request) =>
+            _posted.Enqueue(await new StreamReader(request.Body).ReadToEndAsync())
+        );
         await app.StartAsync();
         return app;
     }

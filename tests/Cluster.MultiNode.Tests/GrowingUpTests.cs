@@ -40,7 +40,12 @@ public sealed class GrowingUpTests(ITestOutputHelper output)
         await using var cluster = new SampleCluster(4);
         await Task.WhenAll(cluster.Nodes.Select(n => n.StartAsync()));
         foreach (var node in cluster.Nodes)
-            await Await.UntilAsync($"{node.Name} sees all four", TimeSpan.FromSeconds(40), async () => await node.MembersUpAsync() == "node1 node2 node3 node4", node.DescribeAsync);
+            await Await.UntilAsync(
+                $"{node.Name} sees all four",
+                TimeSpan.FromSeconds(40),
+                async () => await node.MembersUpAsync() == "node1 node2 node3 node4",
+                node.DescribeAsync
+            );
         Assert.Equal("", await cluster.StopAsync());
     }
 }

@@ -49,24 +49,51 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         var ids = await FillAsync();
         string[] original = ["--store", _cluster.Store, "--files", $"Folder={Folder("share")}"];
         await FailsAtFsyncAsync(Folder("share"), ["files", "move", "--to", "folder", .. original]);
-        Assert.Contains($"{Files} files", await SucceedsAsync(["files", "move", "--to", "folder", .. original]), StringComparison.Ordinal);
+        Assert.Contains(
+            $"{Files} files",
+            await SucceedsAsync(["files", "move", "--to", "folder", .. original]),
+            StringComparison.Ordinal
+        );
         await FailsAtFsyncAsync(Folder("backups"), ["backup", Folder("backups"), .. original]);
         await SucceedsAsync(["backup", Folder("backups"), .. original]);
         await _cluster[0].StopAsync();
         SqliteConnection.ClearAllPools(); // The tool has run in this process, and would go on reading the deleted file.
-        foreach (var file in Directory.GetFiles(Path.GetDirectoryName(_cluster.Store)!, $"{Path.GetFileName(_cluster.Store)}*"))
+        foreach (
+            var file in Directory.GetFiles(
+                Path.GetDirectoryName(_cluster.Store)!,
+                $"{Path.GetFileName(_cluster.Store)}*"
+            )
+        )
             File.Delete(file);
         string[] restore =
         [
-            "restore", Directory.GetDirectories(Folder("backups")).Single(), "--store", $"sqlite:{_cluster.Store}",
-            "--files", "Store=folder", "--files", $"Folder={Folder("new")}",
+            "restore",
+            Directory.GetDirectories(Folder("backups")).Single(),
+            "--store",
+            $"sqlite:{_cluster.Store}",
+            "--files",
+            "Store=folder",
+            "--files",
+            $"Folder={Folder("new")}",
         ];
 
         Assert.Equal(130, await CutOffAsync(restore, signal: 2));
-        Assert.Contains("Run restore again", await File.ReadAllTextAsync(_cluster.Folder.At("tool2.log")), StringComparison.Ordinal);
+        Assert.Contains(
+            "Run restore again",
+            await File.ReadAllTextAsync(_cluster.Folder.At("tool2.log")),
+            StringComparison.Ordinal
+        );
         await CutOffAsync(restore, signal: 9);
 
-        var (code, said) = await RunAsync(["backup", Folder("backups"), "--keep", "1", "--store", _cluster.Store, "--without-files"]);
+        var (code, said) = await RunAsync([
+            "backup",
+            Folder("backups"),
+            "--keep",
+            "1",
+            "--store",
+            _cluster.Store,
+            "--without-files",
+        ]);
         Assert.True(code != 0 && said.Contains("has not come to its end", StringComparison.Ordinal), said);
         await SucceedsAsync(restore);
         _cluster.Nodes[0] = _cluster.Add("node1", "--Cluster:Files:Folder", Folder("new"));
@@ -88,7 +115,16 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
         var zip = Path.Combine(Folder("exports"), "ann.zip");
         string[] export =
-            ["user", "export", "ann", zip, "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
+        [
+            "user",
+            "export",
+            "ann",
+            zip,
+            "--url",
+            _cluster[0].Clients.Authority,
+            "--secret-file",
+            _cluster.Folder.At("secret"),
+        ];
 
         await FailsAtFsyncAsync(Folder("exports"), export);
         Assert.Empty(Directory.GetFiles(Folder("exports")));
@@ -105,8 +141,10 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         var node = $"http://{_cluster[0].Clients.Authority}/cluster/api";
         using var http = new HttpClient();
         var cluster = (string)JsonNode.Parse(await http.GetStringAsync(new Uri($"{node}/id")))!["cluster"]!;
-        http.DefaultRequestHeaders.Authorization =
-            new(ToolToken.Scheme, new ToolToken([SampleCluster.Secret]).Issue("test", cluster, DateTimeOffset.UtcNow));
+        http.DefaultRequestHeaders.Authorization = new(
+            ToolToken.Scheme,
+            new ToolToken([SampleCluster.Secret]).Issue("test", cluster, DateTimeOffset.UtcNow)
+        );
 
         using var answer = await http.GetAsync(new Uri($"{node}/export?of=ann"));
 
@@ -131,7 +169,9 @@ public sealed class InterruptedToolTests : IAsyncDisposable
     private async Task<List<string>> FillAsync()
     {
         await File.WriteAllTextAsync(_cluster.Folder.At("fsync.c"), Preload);
-        await Shell.RunAsync($"cd {_cluster.Folder.At("")} && $(command -v cc || echo tcc) -shared -fPIC -w -o fsync.so fsync.c");
+        await Shell.RunAsync(
+            $"cd {_cluster.Folder.At("")} && $(command -v cc || echo tcc) -shared -fPIC -w -o fsync.so fsync.c"
+        );
         _cluster.Nodes.Add(_cluster.Add("node1", "--Cluster:Files:Folder", Folder("share")));
         await _cluster.StartAsync();
         await using var client = await ConnectAsync();
@@ -162,20 +202,34 @@ public sealed class InterruptedToolTests : IAsyncDisposable
         var log = _cluster.Folder.At($"tool{signal}.log");
         await using var tool = StartTool([$"FSYNC_FOLDER={Folder("new")}"], words, log);
         await Await.UntilAsync(
-            "it writes files", s_limit, () => Task.FromResult(Objects() >= before + 2), () => File.ReadAllTextAsync(log));
+            "it writes files",
+            s_limit,
+            () => Task.FromResult(Objects() >= before + 2),
+            () => File.ReadAllTextAsync(log)
+        );
         tool.Signal(signal);
         return await tool.WaitAsync(s_limit);
 
         int Objects() =>
-            Directory.GetFiles(Folder("new"), "*", SearchOption.AllDirectories).Count(file => Path.GetFileName(file).Length == 32);
+            Directory
+                .GetFiles(Folder("new"), "*", SearchOption.AllDirectories)
+                .Count(file => Path.GetFileName(file).Length == 32);
     }
 
     /// <summary>A shell starts its background jobs with SIGINT ignored, and .NET would keep that.</summary>
-    private NodeProcess StartTool(string[] environment, string[] words, string log) => NodeProcess.Start(
-        "env",
-        ["--default-signal=INT", $"LD_PRELOAD={_cluster.Folder.At("fsync.so")}", .. environment, "dotnet", typeof(Tool).Assembly.Location,
-            .. words],
-        log);
+    private NodeProcess StartTool(string[] environment, string[] words, string log) =>
+        NodeProcess.Start(
+            "env",
+            [
+                "--default-signal=INT",
+                $"LD_PRELOAD={_cluster.Folder.At("fsync.so")}",
+                .. environment,
+                "dotnet",
+                typeof(Tool).Assembly.Location,
+                .. words,
+            ],
+            log
+        );
 
     private async Task<ClusterClient> ConnectAsync()
     {

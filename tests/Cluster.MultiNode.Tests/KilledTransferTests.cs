@@ -19,7 +19,11 @@ public sealed class KilledTransferTests : IAsyncDisposable
     private string Share => Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
 
     private string[] Objects =>
-        [.. Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32)];
+        [
+            .. Directory
+                .GetFiles(Share, "*", SearchOption.AllDirectories)
+                .Where(file => Path.GetFileName(file).Length == 32),
+        ];
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
@@ -31,7 +35,9 @@ public sealed class KilledTransferTests : IAsyncDisposable
         var files = await SendAsync(40);
 
         string[] move = ["files", "move", "--to", "folder", "--store", _cluster.Store, "--files", $"Folder={Share}"];
-        await using (var tool = NodeProcess.Start([typeof(Tool).Assembly.Location, .. move], _cluster.Folder.At("move.log")))
+        await using (
+            var tool = NodeProcess.Start([typeof(Tool).Assembly.Location, .. move], _cluster.Folder.At("move.log"))
+        )
         {
             SpinWait.SpinUntil(() => Objects.Length >= 6, s_limit);
             await tool.KillAsync();
@@ -52,7 +58,8 @@ public sealed class KilledTransferTests : IAsyncDisposable
         foreach (var (id, _, content) in files.Skip(1))
         {
             using var read = new MemoryStream();
-            await using (var file = await client.OpenFileAsync("lobby", id)) await file.CopyToAsync(read);
+            await using (var file = await client.OpenFileAsync("lobby", id))
+                await file.CopyToAsync(read);
             Assert.True(content.AsSpan().SequenceEqual(read.ToArray()));
         }
     }
@@ -65,9 +72,14 @@ public sealed class KilledTransferTests : IAsyncDisposable
         var endless = new Pipe();
         using var content = new StreamContent(endless.Reader.AsStream()) { Headers = { ContentLength = 20_000_000 } };
         var before = Objects;
-        var upload = http.PostAsync(new Uri(_cluster[0].Clients, "/api/chat/rooms/lobby/files?filename=cut&user=ann"), content);
+        var upload = http.PostAsync(
+            new Uri(_cluster[0].Clients, "/api/chat/rooms/lobby/files?filename=cut&user=ann"),
+            content
+        );
         await endless.Writer.WriteAsync(new byte[3_000_000]);
-        Assert.True(SpinWait.SpinUntil(() => Objects.Except(before).Any(file => new FileInfo(file).Length > 0), s_limit));
+        Assert.True(
+            SpinWait.SpinUntil(() => Objects.Except(before).Any(file => new FileInfo(file).Length > 0), s_limit)
+        );
 
         Directory.Move(Share, _cluster.Folder.At("away"));
         await client.DeleteAsync("lobby", seq);
@@ -88,7 +100,10 @@ public sealed class KilledTransferTests : IAsyncDisposable
         foreach (var table in (string[])["ac_file", "ac_file_object"])
             await files.Contents.Tables.WriteAsync($"UPDATE {table} SET at = at - 172800000");
         await files.TidyAsync();
-        Assert.Equal([0], await files.Contents.Tables.ReadAsync("SELECT count(*) FROM ac_file_part", row => row.GetInt64(0)));
+        Assert.Equal(
+            [0],
+            await files.Contents.Tables.ReadAsync("SELECT count(*) FROM ac_file_part", row => row.GetInt64(0))
+        );
     }
 
     private async Task<List<(string Id, long Seq, byte[] Content)>> SendAsync(int count)

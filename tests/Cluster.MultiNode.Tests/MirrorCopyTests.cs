@@ -17,7 +17,16 @@ public sealed class MirrorCopyTests
         using var primary = new PostgresServer();
         primary.Restart("wal_sender_timeout=1s");
         string[] mirror =
-            ["mirror", folder.At("mirror"), "--servers", "10.0.0.1,10.0.0.2", "--witness", "10.0.0.3", "--address", "10.0.0.9"];
+        [
+            "mirror",
+            folder.At("mirror"),
+            "--servers",
+            "10.0.0.1,10.0.0.2",
+            "--witness",
+            "10.0.0.3",
+            "--address",
+            "10.0.0.9",
+        ];
         Assert.Equal(0, await Tool.RunAsync(mirror, TextWriter.Null, TextWriter.Null)); // It only writes files.
         var login = new NpgsqlConnectionStringBuilder(primary.ConnectionString);
 
@@ -33,7 +42,8 @@ public sealed class MirrorCopyTests
             for _ in $(seq 300); do receiver=$(pgrep -P "$(pgrep -P $copy -x pg_basebackup)" 2>/dev/null) && break; sleep 0.05; done
             sleep 0.3; kill -STOP "$receiver"; sleep 2.5; ls -d data*; kill -CONT "$receiver"
             wait $copy && ls -d data* data/PG_VERSION; rm -rf data data.copy
-            """);
+            """
+        );
 
         Assert.Equal(["data.copy", "data", "data/PG_VERSION"], said.Split('\n'));
     }

@@ -9,7 +9,8 @@ namespace ActorCluster.MultiNode.Tests;
 public sealed class MirrorTests(ITestOutputHelper output)
 {
     [Fact]
-    public Task The_standby_takes_over_although_it_lags_and_the_repaired_server_catches_up() => RunAsync("standby-lags");
+    public Task The_standby_takes_over_although_it_lags_and_the_repaired_server_catches_up() =>
+        RunAsync("standby-lags");
 
     [Theory]
     [Trait(Duration.Name, Duration.Long)]
@@ -21,7 +22,15 @@ public sealed class MirrorTests(ITestOutputHelper output)
 
     private async Task RunAsync(string faults)
     {
-        var report = await NemesisTests.RunAsync(output, "--scenario", MirrorRun.Scenario, "--only", faults, "--users", "4");
+        var report = await NemesisTests.RunAsync(
+            output,
+            "--scenario",
+            MirrorRun.Scenario,
+            "--only",
+            faults,
+            "--users",
+            "4"
+        );
         Assert.True(report.GetProperty("feedEvents").GetInt64() > 100, "The feed was not checked.");
         Assert.Equal(report.GetProperty("maxRecoveryMs").GetInt64(), report.GetProperty("longestWaitMs").GetInt64());
     }

@@ -19,7 +19,12 @@ public sealed class MistypedStartTests : IAsyncDisposable
     public async Task Help_starts_no_node()
     {
         using var help = Process.Start(
-            new ProcessStartInfo("dotnet", [SampleNode.Assembly, "--help"]) { WorkingDirectory = _cluster.Folder.Path, RedirectStandardOutput = true })!;
+            new ProcessStartInfo("dotnet", [SampleNode.Assembly, "--help"])
+            {
+                WorkingDirectory = _cluster.Folder.Path,
+                RedirectStandardOutput = true,
+            }
+        )!;
         using var limit = new CancellationTokenSource(Limit);
         await using var _ = limit.Token.Register(help.Kill);
         var said = await help.StandardOutput.ReadToEndAsync();
@@ -33,7 +38,10 @@ public sealed class MistypedStartTests : IAsyncDisposable
     [Fact]
     public async Task A_settings_file_that_lacks_a_comma_is_refused_in_one_line()
     {
-        File.WriteAllText(_cluster.Folder.At("appsettings.json"), "{\"Cluster\": {\n\"Secret\": \"S3cr3tPw and more\"\n\"Data\": \"chat\"}}");
+        File.WriteAllText(
+            _cluster.Folder.At("appsettings.json"),
+            "{\"Cluster\": {\n\"Secret\": \"S3cr3tPw and more\"\n\"Data\": \"chat\"}}"
+        );
         var node = _cluster.Add("node1", "--contentRoot", _cluster.Folder.Path);
         await node.StartAsync();
 
@@ -46,14 +54,28 @@ public sealed class MistypedStartTests : IAsyncDisposable
     public async Task Keys_that_would_be_ignored_are_warned_of_and_a_space_after_the_folder_does_not_count()
     {
         var data = _cluster.Folder.At("chat");
-        _cluster.Nodes.Add(_cluster.Add(
-            "node1", "--Cluster:Data", $"{data} ", "--Cluster:Store:Sqlite", null, "--Cluster:Secret", null,
-            "--Cluster_Store_Postgres", "Host=db;Password=S3cr3tPw", "--Cluster.Node.Zone", "north", "--Cluster__Node__Capacity", "2"));
+        _cluster.Nodes.Add(
+            _cluster.Add(
+                "node1",
+                "--Cluster:Data",
+                $"{data} ",
+                "--Cluster:Store:Sqlite",
+                null,
+                "--Cluster:Secret",
+                null,
+                "--Cluster_Store_Postgres",
+                "Host=db;Password=S3cr3tPw",
+                "--Cluster.Node.Zone",
+                "north",
+                "--Cluster__Node__Capacity",
+                "2"
+            )
+        );
         await _cluster.StartAsync();
 
-        Assert.All(
-            ["Cluster_Store_Postgres", "Cluster.Node.Zone", "Cluster__Node__Capacity"], key =>
-                Assert.Contains($"{key} is ignored", _cluster[0].Log, StringComparison.Ordinal));
+        Assert.All(["Cluster_Store_Postgres", "Cluster.Node.Zone", "Cluster__Node__Capacity"], key =>
+            Assert.Contains($"{key} is ignored", _cluster[0].Log, StringComparison.Ordinal)
+        );
         Assert.DoesNotContain("S3cr3tPw", _cluster[0].Log, StringComparison.Ordinal);
         Assert.Equal([data], Directory.GetDirectories(_cluster.Folder.Path));
     }
@@ -63,7 +85,15 @@ public sealed class MistypedStartTests : IAsyncDisposable
     {
         var cancel = TestContext.Current.CancellationToken;
         foreach (var name in (string[])["localhost", "127.0.0.1"])
-            _cluster.Nodes.Add(_cluster.Add(name, "--Cluster:Import:CamIni", _cluster.Folder.At($"{name}.ini"), "--Cluster:Node:Clients", null));
+            _cluster.Nodes.Add(
+                _cluster.Add(
+                    name,
+                    "--Cluster:Import:CamIni",
+                    _cluster.Folder.At($"{name}.ini"),
+                    "--Cluster:Node:Clients",
+                    null
+                )
+            );
         var hosts = $"cam.clusterHosts=localhost:{_cluster[0].Clients.Port};{_cluster[1].Clients.Authority}\n";
         File.WriteAllText(_cluster.Folder.At("localhost.ini"), hosts);
         File.WriteAllText(_cluster.Folder.At("127.0.0.1.ini"), $"{hosts}cam.disableLANNetwork=true\n");
@@ -72,11 +102,22 @@ public sealed class MistypedStartTests : IAsyncDisposable
         await using var client = new ClusterClient(new() { Hosts = [_cluster[1].Clients], User = "ann" });
         await client.ConnectAsync(cancel);
         Assert.Equal(2, client.Servers.Count);
-        for (var room = 0; room < 20; room++) await client.JoinAsync($"room{room}", cancel);
+        for (var room = 0; room < 20; room++)
+            await client.JoinAsync($"room{room}", cancel);
 
         using var said = new StringWriter { NewLine = "\n" };
         string[] drain =
-            ["drain", "127.0.0.1", "--within", "2s", "--wait", "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("secret")];
+        [
+            "drain",
+            "127.0.0.1",
+            "--within",
+            "2s",
+            "--wait",
+            "--url",
+            _cluster[0].Clients.Authority,
+            "--secret-file",
+            _cluster.Folder.At("secret"),
+        ];
         Assert.Equal(0, await Tool.RunAsync(drain, said, said));
         Assert.EndsWith("127.0.0.1 is empty.\n", said.ToString(), StringComparison.Ordinal);
     }

@@ -24,7 +24,11 @@ public sealed class NemesisTests(ITestOutputHelper output)
     [Trait(Duration.Name, Duration.Long)]
     [Trait(Needs.Name, Needs.Root)]
     public async Task Clients_leave_a_node_that_has_lost_its_links_and_the_store() =>
-        Assert.InRange((await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(), 2_000, 20_000);
+        Assert.InRange(
+            (await RunAsync("--scenario", "stranded", "--nodes", "2")).GetProperty("maxMs").GetInt64(),
+            2_000,
+            20_000
+        );
 
     [Fact]
     [Trait(Duration.Name, Duration.Long)]
@@ -36,7 +40,11 @@ public sealed class NemesisTests(ITestOutputHelper output)
     [Trait(Duration.Name, Duration.Long)]
     [Trait(Needs.Name, Needs.Root)]
     public async Task In_an_existing_cluster_our_downing_provider_is_faster_than_Akkas_resolver_can_be() =>
-        Assert.InRange((await RunAsync("--existing-cluster", "store", "--scenario", "killed")).GetProperty("maxMs").GetInt64(), 2_000, 15_000);
+        Assert.InRange(
+            (await RunAsync("--existing-cluster", "store", "--scenario", "killed")).GetProperty("maxMs").GetInt64(),
+            2_000,
+            15_000
+        );
 
     [Fact]
     public void One_seed_is_one_plan()
@@ -44,7 +52,13 @@ public sealed class NemesisTests(ITestOutputHelper output)
         static string Of(int seed)
         {
             var plan = new FaultPlan(seed, 3, FaultKinds.All, TimeSpan.FromSeconds(30));
-            return string.Join('\n', Enumerable.Range(0, 60).SelectMany(_ => plan.Next()).Select(e => string.Create(CultureInfo.InvariantCulture, $"{e.After} {e.Fault.What} {e.Fault.For}")));
+            return string.Join(
+                '\n',
+                Enumerable
+                    .Range(0, 60)
+                    .SelectMany(_ => plan.Next())
+                    .Select(e => string.Create(CultureInfo.InvariantCulture, $"{e.After} {e.Fault.What} {e.Fault.For}"))
+            );
         }
         Assert.Equal(Of(7), Of(7));
         Assert.NotEqual(Of(7), Of(8));
@@ -55,7 +69,8 @@ public sealed class NemesisTests(ITestOutputHelper output)
     {
         var plan = new FaultPlan(5, 3, FaultKinds.All, TimeSpan.FromSeconds(30));
         var seen = new HashSet<string>();
-        for (var i = 0; i < FaultKinds.All.Length * 2; i++) seen.UnionWith(plan.Next().Select(e => e.Fault.Kind));
+        for (var i = 0; i < FaultKinds.All.Length * 2; i++)
+            seen.UnionWith(plan.Next().Select(e => e.Fault.Kind));
         Assert.Empty(FaultKinds.All.Except(seen));
     }
 
@@ -65,12 +80,17 @@ public sealed class NemesisTests(ITestOutputHelper output)
     {
         using var folder = new TestFolder();
         var log = folder.At("nemesis.log");
-        await using var nemesis = NodeProcess.Start([typeof(NemesisTests).Assembly.Location, "nemesis", "--json", .. arguments], log);
+        await using var nemesis = NodeProcess.Start(
+            [typeof(NemesisTests).Assembly.Location, "nemesis", "--json", .. arguments],
+            log
+        );
         var limit = TimeSpan.FromSeconds(240);
         if (await nemesis.WaitAsync(limit) is not { } code)
         {
             await nemesis.StopAsync(TimeSpan.FromSeconds(30)); // The kernel ends its nodes with it.
-            throw new TimeoutException($"The nemesis did not end within {limit.TotalSeconds} s: {await File.ReadAllTextAsync(log)}");
+            throw new TimeoutException(
+                $"The nemesis did not end within {limit.TotalSeconds} s: {await File.ReadAllTextAsync(log)}"
+            );
         }
         var text = await File.ReadAllTextAsync(log);
         output.WriteLine(text);

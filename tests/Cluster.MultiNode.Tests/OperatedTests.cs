@@ -28,16 +28,26 @@ public sealed class OperatedTests : IAsyncDisposable
         await using var collector = await CollectAsync();
         string[] with =
         [
-            "--Cluster:Import:CamIni", _cluster.Folder.At("cam.ini"),
-            "--OTEL_EXPORTER_OTLP_ENDPOINT", collector.Urls.Single(), "--OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf",
-            "--Cluster:Webhooks:crm:Url", $"{collector.Urls.Single()}/hook", "--Cluster:Webhooks:crm:Secret", "a secret of its own",
-            "--Cluster:Webhooks:crm:Events", "message.sent",
+            "--Cluster:Import:CamIni",
+            _cluster.Folder.At("cam.ini"),
+            "--OTEL_EXPORTER_OTLP_ENDPOINT",
+            collector.Urls.Single(),
+            "--OTEL_EXPORTER_OTLP_PROTOCOL",
+            "http/protobuf",
+            "--Cluster:Webhooks:crm:Url",
+            $"{collector.Urls.Single()}/hook",
+            "--Cluster:Webhooks:crm:Secret",
+            "a secret of its own",
+            "--Cluster:Webhooks:crm:Events",
+            "message.sent",
         ];
         _cluster.Nodes.AddRange(_cluster.Add("localhost", with), _cluster.Add("127.0.0.1", with));
         File.WriteAllText(_cluster.Folder.At("token"), SampleCluster.Secret + "\r\n");
         File.WriteAllText(
-            with[1], $"cam.clusterHosts=localhost:{_cluster[0].Clients.Port};{_cluster[1].Clients.Authority}\r\ncam.clusterHostsDesc=東京;[red]<b>大阪\u001b[2J\r\n",
-            CodePagesEncodingProvider.Instance.GetEncoding(932)!);
+            with[1],
+            $"cam.clusterHosts=localhost:{_cluster[0].Clients.Port};{_cluster[1].Clients.Authority}\r\ncam.clusterHostsDesc=東京;[red]<b>大阪\u001b[2J\r\n",
+            CodePagesEncodingProvider.Instance.GetEncoding(932)!
+        );
         await _cluster.StartAsync();
 
         await using (var client = new ClusterClient(new() { Hosts = [_cluster[1].Clients], User = "ann" }))
@@ -46,14 +56,26 @@ public sealed class OperatedTests : IAsyncDisposable
             Assert.Equal(["東京", "[red]<b>大阪 [2J"], client.Servers.Select(server => server.Description));
             await SaysAsync("[red]<b>大阪 [2J", "nodes");
             await SaysAsync("is in BackEnd mode", "mode", "127.0.0.1", "backend");
-            await Await.UntilAsync("the client at the front", TimeSpan.FromSeconds(20), () => Task.FromResult(client.Node == "localhost"), () => Task.FromResult(client.Node));
+            await Await.UntilAsync(
+                "the client at the front",
+                TimeSpan.FromSeconds(20),
+                () => Task.FromResult(client.Node == "localhost"),
+                () => Task.FromResult(client.Node)
+            );
         }
         await VerbsAsync();
         await StrangersAsync();
 
         Assert.Equal("", await _cluster.StopAsync());
-        Assert.All(["actorcluster.room.call.duration", "actorcluster.job.duration", "process announce", "room/Say"], name => Assert.Contains(name, string.Concat(_collected), StringComparison.Ordinal));
-        Assert.DoesNotContain(SampleCluster.Secret, _cluster[0].Log + _cluster[1].Log + File.ReadAllText(_cluster.Folder.At("bundle.json")), StringComparison.Ordinal);
+        Assert.All(
+            ["actorcluster.room.call.duration", "actorcluster.job.duration", "process announce", "room/Say"],
+            name => Assert.Contains(name, string.Concat(_collected), StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain(
+            SampleCluster.Secret,
+            _cluster[0].Log + _cluster[1].Log + File.ReadAllText(_cluster.Folder.At("bundle.json")),
+            StringComparison.Ordinal
+        );
     }
 
     private async Task VerbsAsync()
@@ -73,7 +95,8 @@ public sealed class OperatedTests : IAsyncDisposable
         await SaysAsync("conferences: none", "conferences");
         await SaysAsync("drain 127.0.0.1 within 00:10:00", "audit");
         await SaysAsync("ann.zip", "user", "export", "ann", _cluster.Folder.At("ann.zip"));
-        using (var export = ZipFile.OpenRead(_cluster.Folder.At("ann.zip"))) Assert.Equal(["profile.json", "messages.json"], export.Entries.Select(entry => entry.Name));
+        using (var export = ZipFile.OpenRead(_cluster.Folder.At("ann.zip")))
+            Assert.Equal(["profile.json", "messages.json"], export.Entries.Select(entry => entry.Name));
         Assert.NotEqual(0, (await RunAsync("user", "erase", "Ann", "--yes")).Item1);
         await SaysAsync("Nothing is stored of a user 'Ann'", "user", "export", "Ann", _cluster.Folder.At("nobody.zip"));
         await SaysAsync("Add --yes", "user", "erase", "ann");
@@ -87,7 +110,10 @@ public sealed class OperatedTests : IAsyncDisposable
     {
         await SaysAsync("room/lobby", "feed");
         var id = $"{JsonNode.Parse((await RunAsync("feed", "--json")).Said)!["stuck"]![0]!["event"]}";
-        Assert.Equal((0, $"Event {id} (room/lobby, seq 2) is tried again now.\n"), await RunAsync("feed", "retry", "webhook-crm", id));
+        Assert.Equal(
+            (0, $"Event {id} (room/lobby, seq 2) is tried again now.\n"),
+            await RunAsync("feed", "retry", "webhook-crm", id)
+        );
         Assert.Equal(64, (await RunAsync("feed", "skip", "crm", id)).Code);
         Assert.Equal(0, (await RunAsync("feed", "skip", "webhook-crm", id)).Code);
         Assert.Equal(1, (await RunAsync("feed", "skip", "webhook-crm", id)).Code);
@@ -99,32 +125,60 @@ public sealed class OperatedTests : IAsyncDisposable
     {
         await SaysAsync("for another cluster", "nodes", "--cluster", "abc");
         File.WriteAllText(_cluster.Folder.At("token"), "another secret");
-        Assert.Equal((64, "actorcluster: The token was not signed with this cluster's Cluster:Secret.\n"), await RunAsync("drain", "localhost"));
+        Assert.Equal(
+            (64, "actorcluster: The token was not signed with this cluster's Cluster:Secret.\n"),
+            await RunAsync("drain", "localhost")
+        );
 
         using var http = new HttpClient { BaseAddress = _cluster[0].Clients };
-        var stale = new ToolToken([SampleCluster.Secret]).Issue("olga", (await http.GetStringAsync("/cluster/api/id")).Split('"')[3], DateTimeOffset.UtcNow.AddMinutes(-11));
-        foreach (var path in new[] { "", "/api/live", "/api/bundle" }) Assert.Equal(HttpStatusCode.Unauthorized, (await http.GetAsync($"/cluster{path}")).StatusCode);
+        var stale = new ToolToken([SampleCluster.Secret]).Issue(
+            "olga",
+            (await http.GetStringAsync("/cluster/api/id")).Split('"')[3],
+            DateTimeOffset.UtcNow.AddMinutes(-11)
+        );
+        foreach (var path in new[] { "", "/api/live", "/api/bundle" })
+            Assert.Equal(HttpStatusCode.Unauthorized, (await http.GetAsync($"/cluster{path}")).StatusCode);
         Assert.Equal(401, await PostAsync("", ("Authorization", $"{ToolToken.Scheme} {stale}")));
         Assert.Equal(403, await PostAsync("ann"));
         Assert.Equal(403, await PostAsync("operator", ("Origin", "http://localhost:1")));
         Assert.Equal(415, await PostAsync("operator", type: "text/plain"));
         Assert.Equal(200, await PostAsync("operator"));
 
-        async Task<int> PostAsync(string user, (string Name, string Value)? header = null, string type = "application/json")
+        async Task<int> PostAsync(
+            string user,
+            (string Name, string Value)? header = null,
+            string type = "application/json"
+        )
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, $"/cluster/api/undrain?user={user}") { Content = new StringContent("""{"node":"localhost"}""", null, type) };
-            if (header is var (name, value)) request.Headers.Add(name, value);
+            using var request = new HttpRequestMessage(HttpMethod.Post, $"/cluster/api/undrain?user={user}")
+            {
+                Content = new StringContent("""{"node":"localhost"}""", null, type),
+            };
+            if (header is var (name, value))
+                request.Headers.Add(name, value);
             return (int)(await http.SendAsync(request)).StatusCode;
         }
     }
 
-    private Task<TimeSpan> SaysAsync(string expected, params string[] words) => Await.UntilAsync(
-        expected, TimeSpan.FromSeconds(20), async () => (await RunAsync(words)).Said.Contains(expected, StringComparison.Ordinal), async () => (await RunAsync(words)).Said);
+    private Task<TimeSpan> SaysAsync(string expected, params string[] words) =>
+        Await.UntilAsync(
+            expected,
+            TimeSpan.FromSeconds(20),
+            async () => (await RunAsync(words)).Said.Contains(expected, StringComparison.Ordinal),
+            async () => (await RunAsync(words)).Said
+        );
 
     private async Task<(int Code, string Said)> RunAsync(params string[] words)
     {
         using var said = new StringWriter { NewLine = "\n" };
-        return (await Tool.RunAsync([.. words, "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("token")], said, said), said.ToString());
+        return (
+            await Tool.RunAsync(
+                [.. words, "--url", _cluster[0].Clients.Authority, "--secret-file", _cluster.Folder.At("token")],
+                said,
+                said
+            ),
+            said.ToString()
+        );
     }
 
     private async Task<WebApplication> CollectAsync()
@@ -134,8 +188,10 @@ public sealed class OperatedTests : IAsyncDisposable
         var app = builder.Build();
         app.Run(async context =>
         {
-            if (context.Request.Path == "/hook") context.Response.StatusCode = 413;
-            else _collected.Enqueue(await new StreamReader(context.Request.Body).ReadToEndAsync());
+            if (context.Request.Path == "/hook")
+                context.Response.StatusCode = 413;
+            else
+                _collected.Enqueue(await new StreamReader(context.Request.Body).ReadToEndAsync());
         });
         await app.StartAsync();
         return app;

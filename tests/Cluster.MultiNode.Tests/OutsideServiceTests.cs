@@ -21,8 +21,11 @@ public sealed class OutsideServiceTests
         var direct = new NpgsqlConnectionStringBuilder(server.ConnectionString);
         var port = TestPorts.Next();
         await using var cluster = new SampleCluster(0);
-        var target = $"host=127.0.0.1 port={direct.Port} dbname=postgres user={direct.Username} password={direct.Password}";
-        File.WriteAllText(cluster.Folder.At("pgbouncer.ini"), $"""
+        var target =
+            $"host=127.0.0.1 port={direct.Port} dbname=postgres user={direct.Username} password={direct.Password}";
+        File.WriteAllText(
+            cluster.Folder.At("pgbouncer.ini"),
+            $"""
             [databases]
             sessions = {target} pool_mode=session
             transactions = {target} pool_mode=transaction
@@ -32,8 +35,13 @@ public sealed class OutsideServiceTests
             unix_socket_dir =
             auth_type = any
             {(Environment.IsPrivilegedProcess ? "user = postgres" : "")}
-            """);
-        await using var bouncer = NodeProcess.Start("/usr/sbin/pgbouncer", [cluster.Folder.At("pgbouncer.ini")], cluster.Folder.At("pgbouncer.log"));
+            """
+        );
+        await using var bouncer = NodeProcess.Start(
+            "/usr/sbin/pgbouncer",
+            [cluster.Folder.At("pgbouncer.ini")],
+            cluster.Folder.At("pgbouncer.log")
+        );
         var (good, bad) = (Through("node1", "sessions"), Through("node2", "transactions"));
 
         await good.StartAsync();
@@ -50,7 +58,13 @@ public sealed class OutsideServiceTests
         Assert.Contains("Set PgBouncer's pool_mode to session", bad.Log, StringComparison.Ordinal);
 
         SampleNode Through(string name, string database) =>
-            cluster.Add(name, "--Cluster:Store:Sqlite", null, "--Cluster:Store:Postgres", $"{server.ConnectionString};Port={port};Database={database}");
+            cluster.Add(
+                name,
+                "--Cluster:Store:Sqlite",
+                null,
+                "--Cluster:Store:Postgres",
+                $"{server.ConnectionString};Port={port};Database={database}"
+            );
     }
 
     [Fact]
@@ -60,21 +74,44 @@ public sealed class OutsideServiceTests
         var port = TestPorts.Next();
         string[] settings =
         [
-            "-n", "--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", $"--listening-port={port}", "--no-tls", "--no-dtls", "--no-cli", "--allow-loopback-peers",
-            "--use-auth-secret", "--static-auth-secret=north", "--realm=test", "--log-file=stdout",
-                $"--pidfile={folder.At("pid")}", $"--db={folder.At("turndb")}",
+            "-n",
+            "--listening-ip=127.0.0.1",
+            "--relay-ip=127.0.0.1",
+            $"--listening-port={port}",
+            "--no-tls",
+            "--no-dtls",
+            "--no-cli",
+            "--allow-loopback-peers",
+            "--use-auth-secret",
+            "--static-auth-secret=north",
+            "--realm=test",
+            "--log-file=stdout",
+            $"--pidfile={folder.At("pid")}",
+            $"--db={folder.At("turndb")}",
         ];
         await using var coturn = NodeProcess.Start("turnserver", settings, folder.At("coturn.log"));
-        await Await.UntilAsync("coturn listens", Limit, () => ListensAsync(port), () => File.ReadAllTextAsync(folder.At("coturn.log")));
+        await Await.UntilAsync(
+            "coturn listens",
+            Limit,
+            () => ListensAsync(port),
+            () => File.ReadAllTextAsync(folder.At("coturn.log"))
+        );
 
-        await Task.WhenAll(((string[])["Ann Lee", "O'Brien", "domain\\eve"]).Select(async (name, i) =>
-        {
-            var (user, password) = TurnCredentials.For(name, "north", DateTimeOffset.UtcNow.AddHours(1));
-            var log = folder.At($"client{i}.log");
-            await using var client = NodeProcess.Start(
-                "turnutils_uclient", ["-y", "-c", "-n", "1", "-p", $"{port}", "-u", user, "-w", password, "127.0.0.1"], log);
-            Assert.True(await client.WaitAsync(Limit) == 0, $"{name}: {await File.ReadAllTextAsync(log)}");
-        }));
+        await Task.WhenAll(
+            ((string[])["Ann Lee", "O'Brien", "domain\\eve"]).Select(
+                async (name, i) =>
+                {
+                    var (user, password) = TurnCredentials.For(name, "north", DateTimeOffset.UtcNow.AddHours(1));
+                    var log = folder.At($"client{i}.log");
+                    await using var client = NodeProcess.Start(
+                        "turnutils_uclient",
+                        ["-y", "-c", "-n", "1", "-p", $"{port}", "-u", user, "-w", password, "127.0.0.1"],
+                        log
+                    );
+                    Assert.True(await client.WaitAsync(Limit) == 0, $"{name}: {await File.ReadAllTextAsync(log)}");
+                }
+            )
+        );
     }
 
     private static async Task<bool> ListensAsync(int port)

@@ -29,18 +29,26 @@ public sealed class PostgresTests(ITestOutputHelper output)
             server.Stop();
             // Whether it was written nobody knows, so it is to be repeated.
             var refusal = await user.CommandAsync("say", "all", "while the store is away", orRefusal: true);
-            Assert.Equal(("StoreUnavailable", true), (refusal.GetProperty("code").GetString(), refusal.GetProperty("retry").GetBoolean()));
+            Assert.Equal(
+                ("StoreUnavailable", true),
+                (refusal.GetProperty("code").GetString(), refusal.GetProperty("retry").GetBoolean())
+            );
         }
         server.Start();
         var back = await talk.GoesOnAsync("after the server was started again", TimeSpan.FromSeconds(5), 1);
-        output.WriteLine($"all users served {back.TotalMilliseconds:0} ms after the server was back, {talk.TakeLongestWait()}");
+        output.WriteLine(
+            $"all users served {back.TotalMilliseconds:0} ms after the server was back, {talk.TakeLongestWait()}"
+        );
         Assert.Equal("node2 node3", await cluster[2].MembersUpAsync());
 
         await talk.EndAsync();
         cluster.Nodes.RemoveAt(0);
         Assert.Equal("", await cluster.StopAsync());
-        foreach (var node in cluster.Nodes) Assert.DoesNotContain("only-for-tests", node.Log, StringComparison.Ordinal);
-        await using var store = new NpgsqlConnection($"{server.ConnectionString};Search Path=actorcluster;Pooling=false");
+        foreach (var node in cluster.Nodes)
+            Assert.DoesNotContain("only-for-tests", node.Log, StringComparison.Ordinal);
+        await using var store = new NpgsqlConnection(
+            $"{server.ConnectionString};Search Path=actorcluster;Pooling=false"
+        );
         await store.OpenAsync();
         Assert.Equal("", talk.Judge(JournalReader.Read(store)));
     }

@@ -10,7 +10,8 @@ return args switch
     _ when args.Contains($"{BlockingServer.Flag}=true") => await BlockingServer.RunAsync(args),
     _ when args.Contains($"{HubServer.Flag}=true") => await HubServer.RunAsync(args),
     _ when args.Contains(AuctionServer.Flag) => await AuctionServer.RunAsync(args),
-    _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) => await StockServer.RunAsync(args),
+    _ when args.Any(arg => arg.StartsWith($"--{StockServer.Downing}=", StringComparison.Ordinal)) =>
+        await StockServer.RunAsync(args),
     ["--urls", ..] => await LossyServer.RunAsync(args),
     _ => await TestRunner.RunAsync(args),
 };

@@ -18,7 +18,12 @@ public sealed class SampleIdentityTests
     [InlineData("127.0.0.1", "localhost.elsewhere.example", "ann", null)]
     [InlineData("127.0.0.1", "127.0.0.1.elsewhere.example", "ann", null)]
     [InlineData("127.0.0.1", "", "ann", null)]
-    public async Task The_query_is_believed_from_this_machine_to_this_machine_only(string from, string host, string user, string? believed)
+    public async Task The_query_is_believed_from_this_machine_to_this_machine_only(
+        string from,
+        string host,
+        string user,
+        string? believed
+    )
     {
         var context = Request(from, host, user);
         var served = false;
@@ -42,7 +47,11 @@ public sealed class SampleIdentityTests
         await SampleIdentity.FromQueryOnLoopback(context, _ => throw new InvalidOperationException("It was served."));
         Assert.Equal((null, 403), (context.User.Identity?.Name, context.Response.StatusCode));
         context.Response.Body.Position = 0;
-        Assert.StartsWith($"?user= is believed from this machine only, and this request came through a proxy (header {header}).", await new StreamReader(context.Response.Body).ReadToEndAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"?user= is believed from this machine only, and this request came through a proxy (header {header}).",
+            await new StreamReader(context.Response.Body).ReadToEndAsync(TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
     }
 
     private static DefaultHttpContext Request(string from, string host, string user)

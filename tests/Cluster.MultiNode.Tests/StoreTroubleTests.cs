@@ -19,7 +19,8 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
         await using (var user = await RawClient.ConnectAsync(cluster[0], "before"))
         {
             await user.CommandAsync("join", "torn");
-            for (var i = 1; i <= 200; i++) await user.SayAsync("torn", Text(i));
+            for (var i = 1; i <= 200; i++)
+                await user.SayAsync("torn", Text(i));
             var more = user.SayAsync("torn", "under way");
             await Task.WhenAll(cluster.Nodes.Select(n => n.KillAsync()));
             await more.ContinueWith(static _ => { }, TaskScheduler.Default); // It may have been answered or not.
@@ -31,13 +32,15 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
         Assert.InRange(left, written - 30, written - 1); // The tear hit rows, and nothing before them.
 
         await Task.WhenAll(cluster.Nodes.Select(n => n.StartAsync()));
-        foreach (var node in cluster.Nodes) await node.ReadyAsync(TimeSpan.FromSeconds(20));
+        foreach (var node in cluster.Nodes)
+            await node.ReadyAsync(TimeSpan.FromSeconds(20));
         await using (var user = await RawClient.ConnectAsync(cluster[1], "after"))
         {
             Assert.Equal(left + 1, (await user.CommandAsync("join", "torn")).GetProperty("seq").GetInt64());
             Assert.Equal(left + 2, await user.SayAsync("torn", "goes on"));
             var items = await user.HistoryAsync("torn", after: 2);
-            for (var i = 0; i < items.Count - 2; i++) Assert.Equal(Text(i + 2), items[i]); // Row 1 is the creation, row 2 the first message, or the join.
+            for (var i = 0; i < items.Count - 2; i++)
+                Assert.Equal(Text(i + 2), items[i]); // Row 1 is the creation, row 2 the first message, or the join.
         }
         Assert.Equal("", await cluster.StopAsync());
         Assert.Equal("ok", Ask(cluster.Store, "PRAGMA integrity_check"));
@@ -55,42 +58,60 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
         await using var user = await RawClient.ConnectAsync(cluster[0], "user");
         await user.CommandAsync("join", "full");
         var said = 0;
-        for (; said < 20; said++) await user.SayAsync("full", Text(said));
+        for (; said < 20; said++)
+            await user.SayAsync("full", Text(said));
 
         disk.Fill();
         var started = Stopwatch.GetTimestamp();
         var refusal = "";
         while (refusal != "StoreUnavailable")
         {
-            Assert.True(Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(30), $"node1 should refuse with StoreUnavailable; it said '{refusal}'. {await cluster[0].DescribeAsync()}");
+            Assert.True(
+                Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(30),
+                $"node1 should refuse with StoreUnavailable; it said '{refusal}'. {await cluster[0].DescribeAsync()}"
+            );
             var answer = await user.CommandAsync("say", "full", Text(said), orRefusal: true);
             refusal = answer.GetProperty("op").GetString() == "ok" ? "ok" : answer.GetProperty("code").GetString()!;
-            if (refusal == "ok") said++;
-            else Assert.True(answer.GetProperty("retry").GetBoolean(), answer.ToString());
+            if (refusal == "ok")
+                said++;
+            else
+                Assert.True(answer.GetProperty("retry").GetBoolean(), answer.ToString());
         }
-        output.WriteLine($"StoreUnavailable after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms, {said} said");
+        output.WriteLine(
+            $"StoreUnavailable after {Stopwatch.GetElapsedTime(started).TotalMilliseconds:0} ms, {said} said"
+        );
         Assert.Equal(Text(0), (await user.HistoryAsync("full", after: 1))[0]);
 
         disk.Free();
         var recovering = Stopwatch.GetTimestamp();
         await Await.UntilAsync(
-            "node1 takes messages again", TimeSpan.FromSeconds(5),
-            async () => (await user.CommandAsync("say", "full", "room again", orRefusal: true)).GetProperty("op").GetString() == "ok", cluster[0].DescribeAsync);
-        output.WriteLine($"recovered {Stopwatch.GetElapsedTime(recovering).TotalMilliseconds:0} ms after there was room");
-        foreach (var node in cluster.Nodes) await node.ReadyAsync(TimeSpan.FromSeconds(15));
+            "node1 takes messages again",
+            TimeSpan.FromSeconds(5),
+            async () =>
+                (await user.CommandAsync("say", "full", "room again", orRefusal: true)).GetProperty("op").GetString()
+                == "ok",
+            cluster[0].DescribeAsync
+        );
+        output.WriteLine(
+            $"recovered {Stopwatch.GetElapsedTime(recovering).TotalMilliseconds:0} ms after there was room"
+        );
+        foreach (var node in cluster.Nodes)
+            await node.ReadyAsync(TimeSpan.FromSeconds(15));
         Assert.Equal("", await cluster.StopAsync());
         Assert.Equal("ok", Ask(cluster.Store, "PRAGMA integrity_check"));
         var journal = JournalReader.Read(cluster.Store)["full"];
         Assert.Equal((0, 0), (journal.Gaps, journal.RepeatedCommands));
     }
 
-    private static string Text(int i) => string.Create(CultureInfo.InvariantCulture, $"message {i} {new string('x', 900)}");
+    private static string Text(int i) =>
+        string.Create(CultureInfo.InvariantCulture, $"message {i} {new string('x', 900)}");
 
     private static string Copy(SampleCluster cluster, string name)
     {
         var copy = cluster.Folder.At(name + ".db");
         File.Copy(cluster.Store, copy);
-        if (File.Exists(cluster.Store + "-wal")) File.Copy(cluster.Store + "-wal", copy + "-wal");
+        if (File.Exists(cluster.Store + "-wal"))
+            File.Copy(cluster.Store + "-wal", copy + "-wal");
         return copy;
     }
 
@@ -107,7 +128,9 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
 
     private static string Ask(string store, string sql)
     {
-        using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = store, Pooling = false }.ConnectionString);
+        using var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder { DataSource = store, Pooling = false }.ConnectionString
+        );
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = sql;

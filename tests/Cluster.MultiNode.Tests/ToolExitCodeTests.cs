@@ -18,9 +18,17 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         var share = Directory.CreateDirectory(_cluster.Folder.At("share")).FullName;
         await File.WriteAllTextAsync(_cluster.Folder.At("secret"), SampleCluster.Secret);
         await File.WriteAllTextAsync(_cluster.Folder.At("no folder"), "");
-        _cluster.Nodes.Add(_cluster.Add(
-            "node1", "--Cluster:Files:Store", "folder", "--Cluster:Files:Folder", share,
-            "--Cluster:Backup:Folder", _cluster.Folder.At("no folder/backups")));
+        _cluster.Nodes.Add(
+            _cluster.Add(
+                "node1",
+                "--Cluster:Files:Store",
+                "folder",
+                "--Cluster:Files:Folder",
+                share,
+                "--Cluster:Backup:Folder",
+                _cluster.Folder.At("no folder/backups")
+            )
+        );
         await _cluster.StartAsync();
         await using var ann = new ClusterClient(new() { Hosts = [_cluster[0].Clients], User = "ann" });
         await ann.ConnectAsync();
@@ -28,14 +36,20 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         await ann.AttachAsync("lobby", "whole.lost", new MemoryStream([1, 2]));
         Assert.Equal(0, (await RunAsync("user", "export", "ann", _cluster.Folder.At("whole.zip"))).Code);
 
-        File.Delete(Directory.GetFiles(share, "*", SearchOption.AllDirectories).Single(path => Path.GetFileName(path).Length == 32));
+        File.Delete(
+            Directory
+                .GetFiles(share, "*", SearchOption.AllDirectories)
+                .Single(path => Path.GetFileName(path).Length == 32)
+        );
 
         var (code, said) = await RunAsync("user", "export", "ann", _cluster.Folder.At("part.zip"));
         Assert.True(code == 1 && said.Contains("lacks 1 lost", StringComparison.Ordinal), $"{code}: {said}");
         await Await.UntilAsync(
-            "the list of tasks exits with 1", TimeSpan.FromSeconds(30),
+            "the list of tasks exits with 1",
+            TimeSpan.FromSeconds(30),
             async () => await RunAsync("tasks") is (1, var list) && list.Contains("failing", StringComparison.Ordinal),
-            async () => $"{await RunAsync("tasks")}");
+            async () => $"{await RunAsync("tasks")}"
+        );
     }
 
     [Fact]
@@ -56,15 +70,18 @@ public sealed class ToolExitCodeTests : IAsyncDisposable
         var erasure = RunAsync(writer, "user", "erase", "ann", "--yes");
 
         await Await.UntilAsync(
-            "the tool names the store", TimeSpan.FromSeconds(45),
+            "the tool names the store",
+            TimeSpan.FromSeconds(45),
             () => Task.FromResult(Said().Contains("retried: The file store 'folder'", StringComparison.Ordinal)),
-            () => Task.FromResult(Said()));
+            () => Task.FromResult(Said())
+        );
         Directory.Move($"{share} away", share);
         Assert.Equal(0, await erasure.WaitAsync(TimeSpan.FromSeconds(45)));
 
         string Said()
         {
-            lock (writer) return said.ToString();
+            lock (writer)
+                return said.ToString();
         }
     }
 

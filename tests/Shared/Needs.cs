@@ -27,6 +27,8 @@ internal static class Needs
     public static void Use(string need)
     {
         if (Environment.GetEnvironmentVariable("ACTORCLUSTER_TEST_TIER") == "first")
-            throw new InvalidOperationException($"A test of the first tier needs '{need}'. Give it [Trait(\"{Name}\", \"{need}\")].");
+            throw new InvalidOperationException(
+                $"A test of the first tier needs '{need}'. Give it [Trait(\"{Name}\", \"{need}\")]."
+            );
     }
 }

@@ -19,7 +19,9 @@ public sealed class PostgresServer : IDisposable
     private static int _schemas;
 
     /// <summary>Never started. Copying its files takes a fifth of the time of initdb.</summary>
-    private static readonly Lazy<PostgresServer> Template = new(() => new(fsync: false, "initdb", $"{LinguisticCollation} {Initial}", start: false));
+    private static readonly Lazy<PostgresServer> Template = new(() =>
+        new(fsync: false, "initdb", $"{LinguisticCollation} {Initial}", start: false)
+    );
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-pg-");
     private readonly string _bin = FindPrograms();
@@ -30,9 +32,7 @@ public sealed class PostgresServer : IDisposable
 
     /// <summary>A server with an empty database. All of these have one system identifier.</summary>
     public PostgresServer()
-        : this(fsync: false, "/bin/cp", $"-a {Template.Value.Data}")
-    {
-    }
+        : this(fsync: false, "/bin/cp", $"-a {Template.Value.Data}") { }
 
     private PostgresServer(bool fsync, string program, string arguments, bool start = true)
     {
@@ -43,9 +43,11 @@ public sealed class PostgresServer : IDisposable
             var passwordFile = Path.Combine(_folder.FullName, "password");
             File.WriteAllText(passwordFile, Password);
             // The server refuses to run as root.
-            if (Environment.IsPrivilegedProcess) Run("chown", "-R", "postgres", _folder.FullName);
+            if (Environment.IsPrivilegedProcess)
+                Run("chown", "-R", "postgres", _folder.FullName);
             RunAsOwner(program, [.. arguments.Replace("@", passwordFile, StringComparison.Ordinal).Split(' '), Data]);
-            if (start) Start();
+            if (start)
+                Start();
         }
         catch
         {
@@ -55,7 +57,8 @@ public sealed class PostgresServer : IDisposable
     }
 
     /// <summary>Where a client connects to.</summary>
-    public string ConnectionString => $"Host=127.0.0.1;Port={_port};Username={User};Password={Password};Database=postgres";
+    public string ConnectionString =>
+        $"Host=127.0.0.1;Port={_port};Username={User};Password={Password};Database=postgres";
 
     /// <summary>As one of several hosts.</summary>
     public string Host => $"127.0.0.1:{_port}";
@@ -78,7 +81,8 @@ public sealed class PostgresServer : IDisposable
     public static PostgresServer Durable() => new(fsync: true, "initdb", Initial);
 
     /// <summary>A server that follows this one and can be read only, until it is promoted.</summary>
-    public PostgresServer Standby() => new(fsync: false, "pg_basebackup", $"-h 127.0.0.1 -p {_port} -U {User} -R -X stream -c fast --no-sync -D");
+    public PostgresServer Standby() =>
+        new(fsync: false, "pg_basebackup", $"-h 127.0.0.1 -p {_port} -U {User} -R -X stream -c fast --no-sync -D");
 
     /// <summary>Makes a standby the primary.</summary>
     public void Promote() => RunAsOwner("pg_ctl", "promote", "-w", "-D", Data);
@@ -91,9 +95,19 @@ public sealed class PostgresServer : IDisposable
     }
 
     /// <summary>Starts it again after <see cref="Stop"/>.</summary>
-    public void Start() => RunAsOwner("pg_ctl", "start", "-w", "-D", Data, "-l", Path.Combine(_folder.FullName, "log"), "-o",
-        $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={(_fsync ? "on" : "off")} " +
-        $"-c max_connections=300 -c shared_buffers=64MB{_settings}");
+    public void Start() =>
+        RunAsOwner(
+            "pg_ctl",
+            "start",
+            "-w",
+            "-D",
+            Data,
+            "-l",
+            Path.Combine(_folder.FullName, "log"),
+            "-o",
+            $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync={(_fsync ? "on" : "off")} "
+                + $"-c max_connections=300 -c shared_buffers=64MB{_settings}"
+        );
 
     /// <summary>Stops it, and starts it with further settings of the form <c>name=value</c>, without spaces.</summary>
     public void Restart(params string[] settings)
@@ -109,7 +123,8 @@ public sealed class PostgresServer : IDisposable
         var file = Path.Combine(Data, name);
         File.WriteAllText(file, text);
         Run("chmod", "600", file);
-        if (Environment.IsPrivilegedProcess) Run("chown", "postgres", file);
+        if (Environment.IsPrivilegedProcess)
+            Run("chown", "postgres", file);
     }
 
     /// <summary>Starts it after <see cref="Stop"/> as a standby of nobody, so that it can be promoted.</summary>
@@ -150,42 +165,65 @@ public sealed class PostgresServer : IDisposable
     {
         Needs.Use(Needs.Postgres);
         var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        var installed = Directory.Exists("/usr/lib/postgresql") ? Directory.GetDirectories("/usr/lib/postgresql").Order().Reverse().Select(d => Path.Combine(d, "bin")) : [];
+        var installed = Directory.Exists("/usr/lib/postgresql")
+            ? Directory.GetDirectories("/usr/lib/postgresql").Order().Reverse().Select(d => Path.Combine(d, "bin"))
+            : [];
         return installed.Concat(onPath).FirstOrDefault(d => File.Exists(Path.Combine(d, "initdb")))
-            ?? throw new InvalidOperationException("PostgreSQL is missing: no initdb on the PATH or below /usr/lib/postgresql. Install it: apt-get install postgresql");
+            ?? throw new InvalidOperationException(
+                "PostgreSQL is missing: no initdb on the PATH or below /usr/lib/postgresql. Install it: apt-get install postgresql"
+            );
     }
 
     /// <summary>A shell that cleans up once this process closes its end of the pipe, which a killed process does too; in a session of its own, so that it is not killed along.</summary>
-    private Process Guard() => Process.Start(new ProcessStartInfo("setsid",
-    [
-        "sh", "-c",
-        """
-        cat >/dev/null
-        pid=$(head -n 1 "$1/data/postmaster.pid" 2>/dev/null) && kill -QUIT "$pid"
-        for _ in $(seq 200); do kill -0 "$pid" 2>/dev/null || break; sleep 0.05; done
-        rm -rf "$1"
-        """,
-        "sh", _folder.FullName,
-    ])
-    { RedirectStandardInput = true })!;
+    private Process Guard() =>
+        Process.Start(
+            new ProcessStartInfo(
+                "setsid",
+                [
+                    "sh",
+                    "-c",
+                    """
+                    cat >/dev/null
+                    pid=$(head -n 1 "$1/data/postmaster.pid" 2>/dev/null) && kill -QUIT "$pid"
+                    for _ in $(seq 200); do kill -0 "$pid" 2>/dev/null || break; sleep 0.05; done
+                    rm -rf "$1"
+                    """,
+                    "sh",
+                    _folder.FullName,
+                ]
+            )
+            {
+                RedirectStandardInput = true,
+            }
+        )!;
 
     private void RunAsOwner(string program, params string[] arguments)
     {
         program = Path.Combine(_bin, program);
-        if (Environment.IsPrivilegedProcess) Run("setpriv", ["--reuid=postgres", "--regid=postgres", "--clear-groups", program, .. arguments]);
-        else Run(program, arguments);
+        if (Environment.IsPrivilegedProcess)
+            Run("setpriv", ["--reuid=postgres", "--regid=postgres", "--clear-groups", program, .. arguments]);
+        else
+            Run(program, arguments);
     }
 
     private void Run(string program, params string[] arguments)
     {
         // Into a file: a server that was started keeps its output open, and a pipe would not end.
         var output = Path.Combine(_folder.FullName, $"output.{Guid.NewGuid():N}");
-        using var process = Process.Start(new ProcessStartInfo("sh", ["-c", "out=$1; shift; exec \"$@\" >\"$out\" 2>&1", "sh", output, program, .. arguments])
-        {
-            WorkingDirectory = _folder.FullName,
-            Environment = { ["PGPASSWORD"] = Password },
-        })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(
+                "sh",
+                ["-c", "out=$1; shift; exec \"$@\" >\"$out\" 2>&1", "sh", output, program, .. arguments]
+            )
+            {
+                WorkingDirectory = _folder.FullName,
+                Environment = { ["PGPASSWORD"] = Password },
+            }
+        )!;
         process.WaitForExit();
-        if (process.ExitCode != 0) throw new InvalidOperationException($"{program} {string.Join(' ', arguments)} ended with {process.ExitCode}: {File.ReadAllText(output)}");
+        if (process.ExitCode != 0)
+            throw new InvalidOperationException(
+                $"{program} {string.Join(' ', arguments)} ended with {process.ExitCode}: {File.ReadAllText(output)}"
+            );
     }
 }

@@ -13,9 +13,7 @@ internal sealed class TcpRelay : IDisposable
     private int _connections;
 
     public TcpRelay(int target)
-        : this(IPAddress.Loopback, new IPEndPoint(IPAddress.Loopback, target))
-    {
-    }
+        : this(IPAddress.Loopback, new IPEndPoint(IPAddress.Loopback, target)) { }
 
     public TcpRelay(IPAddress own, IPEndPoint target)
     {
@@ -44,7 +42,8 @@ internal sealed class TcpRelay : IDisposable
     {
         var open = _sockets.Count;
         _swallowed = null;
-        for (; open > 0 && _sockets.TryDequeue(out var socket); open--) socket.Close(timeout: 0);
+        for (; open > 0 && _sockets.TryDequeue(out var socket); open--)
+            socket.Close(timeout: 0);
     }
 
     public void Dispose()
@@ -55,7 +54,8 @@ internal sealed class TcpRelay : IDisposable
 
     private async Task AcceptAsync()
     {
-        while (true) _ = RelayAsync(await _listener.AcceptSocketAsync());
+        while (true)
+            _ = RelayAsync(await _listener.AcceptSocketAsync());
     }
 
     private async Task RelayAsync(Socket caller)
@@ -77,7 +77,8 @@ internal sealed class TcpRelay : IDisposable
         while (await from.ReceiveAsync(buffer) is > 0 and var length)
         {
             hasHole |= _swallowed?.TrySetResult() is not null;
-            if (!hasHole) await to.SendAsync(buffer.AsMemory(0, length));
+            if (!hasHole)
+                await to.SendAsync(buffer.AsMemory(0, length));
         }
     }
 }

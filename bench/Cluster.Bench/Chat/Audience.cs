@@ -32,23 +32,26 @@ internal sealed class Audience : IDisposable
     public static async Task<Audience> GatherAsync(Dialect dialect, IReadOnlyList<Uri> nodes, Shape shape)
     {
         var audience = new Audience(dialect, shape);
-        await Parallel.ForAsync(0, audience._members.Length, new ParallelOptions { MaxDegreeOfParallelism = 10 }, async (i, _) =>
-        {
-            var node = nodes[(i / shape.Rooms + i % shape.Rooms) % nodes.Count];
-            var socket = await dialect.ConnectAsync(node, $"user{i}", audience.RoomOf(i)).ConfigureAwait(false);
-            audience._members[i] = new Member(audience, i, socket);
-        }).ConfigureAwait(false);
+        await Parallel
+            .ForAsync(0, audience._members.Length, new ParallelOptions { MaxDegreeOfParallelism = 10 }, async (i, _) =>
+            {
+                var node = nodes[(i / shape.Rooms + i % shape.Rooms) % nodes.Count];
+                var socket = await dialect.ConnectAsync(node, $"user{i}", audience.RoomOf(i)).ConfigureAwait(false);
+                audience._members[i] = new Member(audience, i, socket);
+            })
+            .ConfigureAwait(false);
         return audience;
     }
 
     /// <summary>As fast as it goes: each speaker says his next message when he is shown his last.</summary>
     public Task<Turn> FloodAsync(int speakers, double seconds, int[] servers) => MeasureAsync(servers, async () =>
-    {
-        _isFlooding = true;
-        foreach (var member in _members.Take(Math.Min(speakers, _shape.SpeakersMax))) await member.SayAsync().ConfigureAwait(false);
-        await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
-        _isFlooding = false;
-    });
+        {
+            _isFlooding = true;
+            foreach (var member in _members.Take(Math.Min(speakers, _shape.SpeakersMax)))
+                await member.SayAsync().ConfigureAwait(false);
+            await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
+            _isFlooding = false;
+        });
 
     /// <summary>So many deliveries a second, whether the servers keep up or not. Latency counts from when a message was due.</summary>
     /// <param name="deliveries">A second.</param>
@@ -59,11 +62,17 @@ internal sealed class Audience : IDisposable
     {
         var delays = Enumerable.Range(0, senders).Select(_ => new Latencies()).ToList();
         var turn = await MeasureAsync(servers, () =>
-        {
-            var started = Stopwatch.GetTimestamp();
-            return Task.WhenAll(Enumerable.Range(0, senders).Select(
-                sender => Task.Factory.StartNew(() => Send(sender, started), TaskCreationOptions.LongRunning)));
-        }).ConfigureAwait(false);
+            {
+                var started = Stopwatch.GetTimestamp();
+                return Task.WhenAll(
+                    Enumerable
+                        .Range(0, senders)
+                        .Select(sender =>
+                            Task.Factory.StartNew(() => Send(sender, started), TaskCreationOptions.LongRunning)
+                        )
+                );
+            })
+            .ConfigureAwait(false);
         return turn with { SenderDelayUs = Latencies.Percentile(delays, 0.5) };
 
         void Send(int sender, long started)
@@ -71,7 +80,7 @@ internal sealed class Audience : IDisposable
             var own = _members.Where((_, number) => number % senders == sender).ToList();
 
             // The clock is read for each message: a sender that has fallen behind must still end on time.
-            for (var said = 0; Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds;)
+            for (var said = 0; Stopwatch.GetElapsedTime(started).TotalSeconds is var passed && passed < seconds; )
             {
                 var due = ((said * (double)senders) + sender) * Members / deliveries;
                 if (due > passed)
@@ -88,7 +97,8 @@ internal sealed class Audience : IDisposable
 
     public void Dispose()
     {
-        foreach (var member in _members) member.Socket.Dispose();
+        foreach (var member in _members)
+            member.Socket.Dispose();
     }
 
     public string RoomOf(int member) => $"room{member % _shape.Rooms}";
@@ -96,16 +106,31 @@ internal sealed class Audience : IDisposable
     /// <summary>The window closes when all that was accepted has reached everybody, or nothing arrives any more.</summary>
     private async Task<Turn> MeasureAsync(int[] servers, Func<Task> talk)
     {
-        foreach (var member in _members) member.Waits = new Latencies();
+        foreach (var member in _members)
+            member.Waits = new Latencies();
         var framesBefore = _members.Sum(m => m.Frames);
         (_said, _busy, _failed) = (0, 0, 0);
         var (before, own, close) = (Delivered, Environment.CpuUsage.TotalTime, Window.Open(servers));
         await talk().ConfigureAwait(false);
         var ended = Stopwatch.GetTimestamp();
-        for (var (seen, seenAt) = (before, ended); Missing() > 0 && Stopwatch.GetElapsedTime(seenAt) < SilentFor; await Task.Delay(2).ConfigureAwait(false))
-            if (Delivered is var now && now != seen) (seen, seenAt) = (now, Stopwatch.GetTimestamp());
-        var (window, clients, waits) = (close(Delivered - before), Environment.CpuUsage.TotalTime - own, _members.Select(m => m.Waits).ToList());
-        return new Turn(window, clients.TotalMicroseconds / window.Operations, Latencies.Percentile(waits, 0.5), Latencies.Percentile(waits, 0.99))
+        for (
+            var (seen, seenAt) = (before, ended);
+            Missing() > 0 && Stopwatch.GetElapsedTime(seenAt) < SilentFor;
+            await Task.Delay(2).ConfigureAwait(false)
+        )
+            if (Delivered is var now && now != seen)
+                (seen, seenAt) = (now, Stopwatch.GetTimestamp());
+        var (window, clients, waits) = (
+            close(Delivered - before),
+            Environment.CpuUsage.TotalTime - own,
+            _members.Select(m => m.Waits).ToList()
+        );
+        return new Turn(
+            window,
+            clients.TotalMicroseconds / window.Operations,
+            Latencies.Percentile(waits, 0.5),
+            Latencies.Percentile(waits, 0.99)
+        )
         {
             DeliveriesPerFrame = window.Operations / (_members.Sum(m => m.Frames) - framesBefore),
             Said = _said,
@@ -114,7 +139,9 @@ internal sealed class Audience : IDisposable
             KeptUp = Missing() <= 0 && _busy + _failed == 0 && Stopwatch.GetElapsedTime(ended) < SilentFor,
         };
 
-        long Missing() => ((Interlocked.Read(ref _said) - Interlocked.Read(ref _busy) - Interlocked.Read(ref _failed)) * Members) - (Delivered - before);
+        long Missing() =>
+            ((Interlocked.Read(ref _said) - Interlocked.Read(ref _busy) - Interlocked.Read(ref _failed)) * Members)
+            - (Delivered - before);
     }
 
     /// <summary>Deliveries in a window, what of the CPU for each was the clients', and the time from saying to delivery.</summary>
@@ -169,7 +196,9 @@ internal sealed class Audience : IDisposable
             var frame = _audience._dialect.Say(Interlocked.Increment(ref _id), _audience.RoomOf(_number), text);
             try
             {
-                await Socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default).ConfigureAwait(false);
+                await Socket
+                    .SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default)
+                    .ConfigureAwait(false);
             }
             catch (WebSocketException)
             {
@@ -179,15 +208,19 @@ internal sealed class Audience : IDisposable
 
         private async Task ReadAsync()
         {
-            for (var (buffer, length) = (new byte[4_096], 0); Socket.State == WebSocketState.Open;)
+            for (var (buffer, length) = (new byte[4_096], 0); Socket.State == WebSocketState.Open; )
             {
-                if (length == buffer.Length) Array.Resize(ref buffer, 2 * length);
+                if (length == buffer.Length)
+                    Array.Resize(ref buffer, 2 * length);
                 var part = await Socket.ReceiveAsync(buffer.AsMemory(length), default).ConfigureAwait(false);
                 length += part.Count;
-                if (!part.EndOfMessage) continue;
+                if (!part.EndOfMessage)
+                    continue;
                 Frames++;
-                if (IsRejection(buffer.AsSpan(0, length), out var waitMs)) _ = RetryAsync(waitMs);
-                else if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding) await SayAsync().ConfigureAwait(false);
+                if (IsRejection(buffer.AsSpan(0, length), out var waitMs))
+                    _ = RetryAsync(waitMs);
+                else if (Take(buffer.AsSpan(0, length)) && _audience._isFlooding)
+                    await SayAsync().ConfigureAwait(false);
                 length = 0;
             }
         }
@@ -196,15 +229,18 @@ internal sealed class Audience : IDisposable
         private async Task RetryAsync(int? waitMs)
         {
             Interlocked.Increment(ref waitMs is null ? ref _audience._failed : ref _audience._busy);
-            if (!_audience._isFlooding) return;
+            if (!_audience._isFlooding)
+                return;
             await Task.Delay(waitMs ?? 100).ConfigureAwait(false);
-            if (_audience._isFlooding) await SayAsync().ConfigureAwait(false);
+            if (_audience._isFlooding)
+                await SayAsync().ConfigureAwait(false);
         }
 
         private static bool IsRejection(ReadOnlySpan<byte> frame, out int? busyForMs)
         {
             busyForMs = null;
-            if (!frame.StartsWith("{\"op\":\"err\""u8)) return false;
+            if (!frame.StartsWith("{\"op\":\"err\""u8))
+                return false;
             var field = "\"afterMs\":"u8;
             if (frame.IndexOf("\"code\":\"Busy\""u8) > 0 && frame.IndexOf(field) is > 0 and var at)
                 busyForMs = int.Parse(frame[(at + field.Length)..^1], CultureInfo.InvariantCulture);
@@ -219,8 +255,12 @@ internal sealed class Audience : IDisposable
             {
                 hasOwn |= frame[at..].StartsWith(_own);
                 // A sample keeps the clients cheap in a flood; a paced load has too few deliveries for that.
-                if ((Delivered++ + _number / _audience._shape.Rooms) % 16 != 0 && _audience._isFlooding) continue;
-                Waits.Add(Stopwatch.GetTimestamp() - long.Parse(frame.Slice(at + 4, 16), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+                if ((Delivered++ + _number / _audience._shape.Rooms) % 16 != 0 && _audience._isFlooding)
+                    continue;
+                Waits.Add(
+                    Stopwatch.GetTimestamp()
+                        - long.Parse(frame.Slice(at + 4, 16), NumberStyles.HexNumber, CultureInfo.InvariantCulture)
+                );
             }
             return hasOwn;
         }

@@ -13,11 +13,17 @@ internal static class Comparison
 {
     public static async Task<Figure> RunAsync(string name, BenchOptions options, Side ourSide, Side theirSide)
     {
-        using var ourCrowd = await Audience.GatherAsync(ourSide.Dialect, ourSide.Nodes, options.Shape).ConfigureAwait(false);
-        using var theirCrowd = await Audience.GatherAsync(theirSide.Dialect, theirSide.Nodes, options.Shape).ConfigureAwait(false);
+        using var ourCrowd = await Audience
+            .GatherAsync(ourSide.Dialect, ourSide.Nodes, options.Shape)
+            .ConfigureAwait(false);
+        using var theirCrowd = await Audience
+            .GatherAsync(theirSide.Dialect, theirSide.Nodes, options.Shape)
+            .ConfigureAwait(false);
         var cold = new List<double>();
         foreach (var crowd in (Audience[])[ourCrowd, theirCrowd])
-            cold.Add((await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false)).Window.Rate);
+            cold.Add(
+                (await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false)).Window.Rate
+            );
 
         var (ours, theirs) = (new List<Loads>(), new List<Loads>());
         for (var run = 0; run < options.Runs; run++)
@@ -25,7 +31,12 @@ internal static class Comparison
             ours.Add(await MeasureAsync("ours", ourCrowd, ourSide.Processes()).ConfigureAwait(false));
             theirs.Add(await MeasureAsync("peer", theirCrowd, theirSide.Processes()).ConfigureAwait(false));
         }
-        return Figure.Beside(name, "deliveries/s", ours.ConvertAll(l => l.Full.Window), theirs.ConvertAll(l => l.Full.Window)) with
+        return Figure.Beside(
+            name,
+            "deliveries/s",
+            ours.ConvertAll(l => l.Full.Window),
+            theirs.ConvertAll(l => l.Full.Window)
+        ) with
         {
             P50Us = Window.Median(ours.Select(l => l.Half.P50Us)),
             P99Us = Window.Median(ours.Select(l => l.Half.P99Us)),
@@ -61,14 +72,15 @@ internal static class Comparison
             var full = await crowd.FloodAsync(options.Callers, options.Seconds, servers).ConfigureAwait(false);
             var half = await crowd.PaceAsync(full.Window.Rate / 2, options.Seconds, servers).ConfigureAwait(false);
             var light = await crowd.PaceAsync(options.Shape.LightLoad, options.Seconds, servers).ConfigureAwait(false);
-            if (!options.Json) Console.Error.WriteLine($"{who}: {Told(full)}; {Told(half)}; {Told(light)}");
+            if (!options.Json)
+                Console.Error.WriteLine($"{who}: {Told(full)}; {Told(half)}; {Told(light)}");
             return new Loads(full, half, light);
         }
     }
 
     private static string Told(Audience.Turn turn) =>
-        $"{turn.Window.Rate:0}/s at {turn.Window.CpuUsPerOp:0.0} us (clients {turn.ClientUs:0.0}), {turn.DeliveriesPerFrame:0.00} a frame, " +
-        $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms{(turn.KeptUp ? "" : ", DID NOT KEEP UP")}";
+        $"{turn.Window.Rate:0}/s at {turn.Window.CpuUsPerOp:0.0} us (clients {turn.ClientUs:0.0}), {turn.DeliveriesPerFrame:0.00} a frame, "
+        + $"p50 {turn.P50Us / 1000:0.00} ms, p99 {turn.P99Us / 1000:0.0} ms{(turn.KeptUp ? "" : ", DID NOT KEEP UP")}";
 
     private sealed record Loads(Audience.Turn Full, Audience.Turn Half, Audience.Turn Light)
     {

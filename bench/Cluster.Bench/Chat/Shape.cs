@@ -15,11 +15,12 @@ internal sealed record Shape(int Rooms, int Members, int TextCharacters = 60)
     public int LightLoad => Math.Min(200 * Members, 20_000);
 
     /// <exception cref="ArgumentException">There is no such shape.</exception>
-    public static Shape Named(string name) => name.Trim().ToLowerInvariant() switch
-    {
-        "small" => Small,
-        "medium" => Medium,
-        "large" => Large,
-        _ => throw new ArgumentException($"--shape takes small, medium or large, not '{name}'."),
-    };
+    public static Shape Named(string name) =>
+        name.Trim().ToLowerInvariant() switch
+        {
+            "small" => Small,
+            "medium" => Medium,
+            "large" => Large,
+            _ => throw new ArgumentException($"--shape takes small, medium or large, not '{name}'."),
+        };
 }

@@ -11,5 +11,6 @@ internal sealed record Call(string Name, DateTimeOffset Begins, DateTimeOffset E
     /// <summary>From the first to the last: nobody noted it, and five minutes are what one knows from meetings.</summary>
     public static readonly TimeSpan Coming = TimeSpan.FromMinutes(5);
 
-    public int PresentAt(DateTimeOffset now) => now < Begins || now >= Ends ? 0 : Math.Min(People, 1 + (int)((now - Begins) / Coming * People));
+    public int PresentAt(DateTimeOffset now) =>
+        now < Begins || now >= Ends ? 0 : Math.Min(People, 1 + (int)((now - Begins) / Coming * People));
 }

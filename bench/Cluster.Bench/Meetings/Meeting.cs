@@ -14,18 +14,30 @@ internal sealed record Meeting(string Series, DateTimeOffset Start, TimeSpan? Le
     /// <returns>All meetings, the oldest first.</returns>
     public static IReadOnlyList<Meeting> Read(string? path)
     {
-        using var file = path is null ? typeof(Meeting).Assembly.GetManifestResourceStream("conferences.jsonl.gz")! : File.OpenRead(path);
-        using Stream text = path is null || path.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(file, CompressionMode.Decompress) : file;
+        using var file = path is null
+            ? typeof(Meeting).Assembly.GetManifestResourceStream("conferences.jsonl.gz")!
+            : File.OpenRead(path);
+        using Stream text =
+            path is null || path.EndsWith(".gz", StringComparison.Ordinal)
+                ? new GZipStream(file, CompressionMode.Decompress)
+                : file;
         using var lines = new StreamReader(text);
         var meetings = new List<Meeting>();
         while (lines.ReadLine() is { } line)
         {
             using var json = JsonDocument.Parse(line);
             var (root, start) = (json.RootElement, json.RootElement.GetProperty("start").GetInt64());
-            var isTimed = !root.TryGetProperty("start_precision", out _) && root.GetProperty("end").ValueKind == JsonValueKind.Number;
-            meetings.Add(new Meeting(
-                root.GetProperty("series").GetString()!, DateTimeOffset.FromUnixTimeSeconds(start),
-                isTimed ? TimeSpan.FromSeconds(root.GetProperty("end").GetInt64() - start) : null, root.GetProperty("attendees").GetInt32()));
+            var isTimed =
+                !root.TryGetProperty("start_precision", out _)
+                && root.GetProperty("end").ValueKind == JsonValueKind.Number;
+            meetings.Add(
+                new Meeting(
+                    root.GetProperty("series").GetString()!,
+                    DateTimeOffset.FromUnixTimeSeconds(start),
+                    isTimed ? TimeSpan.FromSeconds(root.GetProperty("end").GetInt64() - start) : null,
+                    root.GetProperty("attendees").GetInt32()
+                )
+            );
         }
         return [.. meetings.OrderBy(m => m.Start)];
     }

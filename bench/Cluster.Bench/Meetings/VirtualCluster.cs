@@ -22,7 +22,20 @@ internal sealed class VirtualCluster
     public VirtualCluster(int nodes, double capacity, IPlacementPolicy policy, Random random, bool moves)
     {
         (_policy, _random, _moves) = (policy, random, moves);
-        _nodes = [.. Enumerable.Range(1, nodes).Select(i => new MediaNode(i, string.Create(CultureInfo.InvariantCulture, $"node{i}"), "", capacity, true, MediaServerState.Serves, default))];
+        _nodes =
+        [
+            .. Enumerable
+                .Range(1, nodes)
+                .Select(i => new MediaNode(
+                    i,
+                    string.Create(CultureInfo.InvariantCulture, $"node{i}"),
+                    "",
+                    capacity,
+                    true,
+                    MediaServerState.Serves,
+                    default
+                )),
+        ];
     }
 
     /// <summary>How many conferences have moved.</summary>
@@ -45,9 +58,12 @@ internal sealed class VirtualCluster
     public void Begin(Call call, DateTimeOffset now)
     {
         var series = ConferenceSeries.Of(call.Name);
-        var size = call.IsAnnounced ? ExpectedSize.Said(call.People) : TypicalSize.Expect(series, Typical(series), Typical(ConferenceSeries.All), View(now));
+        var size = call.IsAnnounced
+            ? ExpectedSize.Said(call.People)
+            : TypicalSize.Expect(series, Typical(series), Typical(ConferenceSeries.All), View(now));
         var decision = Placer.Decide(call.Name, size, PeopleByZone.Unknown, View(now), _policy, _random);
-        if (decision.Node is null) throw new InvalidOperationException(decision.ToString());
+        if (decision.Node is null)
+            throw new InvalidOperationException(decision.ToString());
         _calls[call.Name] = (call, MediaRoom.Of(decision, PeopleByZone.Unknown, null, now));
     }
 
@@ -61,25 +77,43 @@ internal sealed class VirtualCluster
         }
         var turn = _reports++ % _nodes.Count;
         var node = _nodes[turn] = _nodes[turn] with { ReportedAt = now };
-        foreach (var (call, room) in _calls.Values.Where(c => c.Room.IncarnationId == node.IncarnationId).ToList()) _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
-        if (!_moves) return;
-        foreach (var conference in Balance.Leaving(node.IncarnationId, View(now), _policy)) Move(conference, now);
+        foreach (var (call, room) in _calls.Values.Where(c => c.Room.IncarnationId == node.IncarnationId).ToList())
+            _calls[call.Name] = (call, room.Seen(MediaUse.Expected(call.PresentAt(now)), now));
+        if (!_moves)
+            return;
+        foreach (var conference in Balance.Leaving(node.IncarnationId, View(now), _policy))
+            Move(conference, now);
     }
 
     /// <summary>What each node really carries, in units.</summary>
     public IReadOnlyList<double> Units(DateTimeOffset now) =>
-        [.. _nodes.Select(n => _calls.Values.Where(c => c.Room.IncarnationId == n.IncarnationId).Sum(c => MediaUse.Expected(c.Call.PresentAt(now)).Units))];
+        [
+            .. _nodes.Select(n =>
+                _calls
+                    .Values.Where(c => c.Room.IncarnationId == n.IncarnationId)
+                    .Sum(c => MediaUse.Expected(c.Call.PresentAt(now)).Units)
+            ),
+        ];
 
     private void Move(string conference, DateTimeOffset now)
     {
         var (call, room) = _calls[conference];
-        var decision = Placer.Decide(conference, ExpectedSize.OfPeopleIn(room, now), room.Zones, View(now).Without(room, null), _policy, _random);
-        if (decision.Node is null) return;
+        var decision = Placer.Decide(
+            conference,
+            ExpectedSize.OfPeopleIn(room, now),
+            room.Zones,
+            View(now).Without(room, null),
+            _policy,
+            _random
+        );
+        if (decision.Node is null)
+            return;
         _calls[conference] = (call, MediaRoom.Of(decision, room.Zones, room, now));
         (Moves, MovedPeople) = (Moves + 1, MovedPeople + call.PresentAt(now));
     }
 
     private TypicalSize Typical(string series) => _typical.GetValueOrDefault(series, TypicalSize.Unknown);
 
-    private PlacementView View(DateTimeOffset now) => new([.. _nodes], [.. _calls.Values.Select(c => c.Room)], ZoneLinks.Unlimited, now);
+    private PlacementView View(DateTimeOffset now) =>
+        new([.. _nodes], [.. _calls.Values.Select(c => c.Room)], ZoneLinks.Unlimited, now);
 }

@@ -45,18 +45,21 @@ internal sealed class Device : IDisposable
     public Exception? Failure { get; private set; }
 
     /// <summary>When it had its list and its open room again after the last fail-over; null before that.</summary>
-    public long? ReturnedAt => Use(_ => _listedAt > 0 && _streamedAt > 0 ? Math.Max(_listedAt, _streamedAt) : (long?)null);
+    public long? ReturnedAt =>
+        Use(_ => _listedAt > 0 && _streamedAt > 0 ? Math.Max(_listedAt, _streamedAt) : (long?)null);
 
     public void Start() => _ = RunAsync();
 
     public void Use(Action<Page> act)
     {
-        lock (_lock) act(_page);
+        lock (_lock)
+            act(_page);
     }
 
     public T Use<T>(Func<Page, T> read)
     {
-        lock (_lock) return read(_page);
+        lock (_lock)
+            return read(_page);
     }
 
     /// <summary>Drops the connection, as a change of network does, and connects to the same node again.</summary>
@@ -78,7 +81,9 @@ internal sealed class Device : IDisposable
     private static async Task SendAllAsync(WebSocket socket, ChannelReader<string> frames)
     {
         await foreach (var frame in frames.ReadAllAsync().ConfigureAwait(false))
-            await socket.SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default).ConfigureAwait(false);
+            await socket
+                .SendAsync(Encoding.UTF8.GetBytes(frame).AsMemory(), WebSocketMessageType.Text, true, default)
+                .ConfigureAwait(false);
     }
 
     private async Task RunAsync()
@@ -102,7 +107,8 @@ internal sealed class Device : IDisposable
             _outgoing?.Writer.TryComplete();
             var failsOver = !_staysOnItsNode;
             _staysOnItsNode = false;
-            if (!failsOver) continue;
+            if (!failsOver)
+                continue;
             _listedAt = _streamedAt = 0;
             _hasFailedOver = true;
             Node = (Node + 1 + Random.Shared.Next(_nodes.Count - 1)) % _nodes.Count;
@@ -113,28 +119,37 @@ internal sealed class Device : IDisposable
     private async Task ServeAsync()
     {
         using var socket = _socket = new ClientWebSocket();
-        await socket.ConnectAsync(new Uri($"ws://{_nodes[Node].Authority}/ws?user={_user}"), default).ConfigureAwait(false);
-        var outgoing = Channel.CreateUnbounded<string>(new() { SingleReader = true, AllowSynchronousContinuations = true });
+        await socket
+            .ConnectAsync(new Uri($"ws://{_nodes[Node].Authority}/ws?user={_user}"), default)
+            .ConfigureAwait(false);
+        var outgoing = Channel.CreateUnbounded<string>(
+            new() { SingleReader = true, AllowSynchronousContinuations = true }
+        );
         _ = SendAllAsync(socket, outgoing.Reader); // If it fails, so does the next receive.
         Use(page =>
         {
             _outgoing = outgoing;
             page.Connected();
-            if (_hasFailedOver) page.ConfirmOpenRoom(() => _streamedAt = Stopwatch.GetTimestamp());
+            if (_hasFailedOver)
+                page.ConfirmOpenRoom(() => _streamedAt = Stopwatch.GetTimestamp());
             _hasFailedOver = false;
         });
 
         Action listed = () => _listedAt = _listedAt > 0 ? _listedAt : Stopwatch.GetTimestamp();
         var buffer = new byte[4_096];
-        for (var length = 0; ;)
+        for (var length = 0; ; )
         {
-            if (length == buffer.Length) Array.Resize(ref buffer, 2 * length);
+            if (length == buffer.Length)
+                Array.Resize(ref buffer, 2 * length);
             var part = await socket.ReceiveAsync(buffer.AsMemory(length), default).ConfigureAwait(false);
-            if (part.MessageType == WebSocketMessageType.Close) return;
+            if (part.MessageType == WebSocketMessageType.Close)
+                return;
             length += part.Count;
-            if (!part.EndOfMessage) continue;
+            if (!part.EndOfMessage)
+                continue;
             using var frame = JsonDocument.Parse(buffer.AsMemory(0, length));
-            lock (_lock) _page.Receive(frame.RootElement, listed);
+            lock (_lock)
+                _page.Receive(frame.RootElement, listed);
             Frames++;
             length = 0;
         }

@@ -20,7 +20,8 @@ internal sealed class Floor
             {
                 var room = $"room{slot}-{number}";
                 Members[room] = members;
-                foreach (var user in members) _roomsOfUsers[user][slot] = room;
+                foreach (var user in members)
+                    _roomsOfUsers[user][slot] = room;
             }
         }
     }
@@ -32,7 +33,8 @@ internal sealed class Floor
     public Dictionary<string, int[]> Members { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Each user is in six rooms of 5, eight of 20, five of 50 and one of 200.</summary>
-    public static Floor Mixed(int users) => new(users, [5, 20, 50, 20, 5, 20, 50, 5, 20, 200, 5, 20, 50, 20, 5, 50, 20, 5, 20, 50]);
+    public static Floor Mixed(int users) =>
+        new(users, [5, 20, 50, 20, 5, 20, 50, 5, 20, 200, 5, 20, 50, 20, 5, 50, 20, 5, 20, 50]);
 
     /// <summary>All users are in the same 20 rooms.</summary>
     public static Floor Shared(int users) => new(users, [.. Enumerable.Repeat(users, 20)]);
@@ -41,5 +43,6 @@ internal sealed class Floor
 
     public string RoomOf(int user, int slot) => _roomsOfUsers[user][slot % Sizes.Count];
 
-    public string[] WatchedBy(int user) => [.. Enumerable.Range(0, Watched).Select(i => NameOf((user + (37 * i)) % Users)).Distinct()];
+    public string[] WatchedBy(int user) =>
+        [.. Enumerable.Range(0, Watched).Select(i => NameOf((user + (37 * i)) % Users)).Distinct()];
 }

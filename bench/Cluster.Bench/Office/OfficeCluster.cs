@@ -16,7 +16,13 @@ internal sealed class OfficeCluster : IAsyncDisposable
     public OfficeCluster(BenchOptions options, TempFolder folder, int nodes)
     {
         _postgres = options.Postgres ? PostgresServer.Durable() : null;
-        Nodes = new NodeSet(nodes, options.Server ?? Servers.Sample, folder.Path, _postgres?.ConnectionString, options.Settings);
+        Nodes = new NodeSet(
+            nodes,
+            options.Server ?? Servers.Sample,
+            folder.Path,
+            _postgres?.ConnectionString,
+            options.Settings
+        );
     }
 
     public NodeSet Nodes { get; }
@@ -37,7 +43,9 @@ internal sealed class OfficeCluster : IAsyncDisposable
     /// <summary>As <see cref="Window.Open"/>, but with the CPU time of the nodes and the database alone.</summary>
     public Func<double, Window> OpenWindow()
     {
-        var backends = _postgres?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[] ?? [];
+        var backends =
+            _postgres?.Execute("SELECT array_agg(pid) FROM pg_stat_activity WHERE pid <> pg_backend_pid()") as int[]
+            ?? [];
         var own = Environment.CpuUsage.TotalTime;
         var close = Window.Open([.. Enumerable.Range(0, Nodes.Count).Select(Nodes.ProcessOf), .. backends]);
         return operations =>

@@ -56,8 +56,11 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     public void Connected()
     {
-        var cursors = _rooms.Values.Where(room => room.IsFollowed).Select(room =>
-            $$"""{"room":"{{room.Name}}","after":{{room.Head}},{{(room.At > 0 ? $"\"at\":{room.At}," : "")}}"newest":100}""");
+        var cursors = _rooms
+            .Values.Where(room => room.IsFollowed)
+            .Select(room =>
+                $$"""{"room":"{{room.Name}}","after":{{room.Head}},{{(room.At > 0 ? $"\"at\":{room.At}," : "")}}"newest":100}"""
+            );
         var token = _token is null ? "" : $"\"token\":\"{_token}\",";
         var reads = kind == PageKind.Present ? "\"reads\":true," : "";
         send($$"""{"op":"hello","v":1,{{token}}{{reads}}"rooms":[{{string.Join(',', cursors)}}]}""");
@@ -78,15 +81,18 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         Read();
         var room = _open = _rooms[name];
         Focus();
-        if (!_kept.Remove(room)) Load(room);
+        if (!_kept.Remove(room))
+            Load(room);
         _kept.Add(room);
-        if (kind == PageKind.Present && _kept.Count > RoomsKept) _kept.RemoveAt(0);
+        if (kind == PageKind.Present && _kept.Count > RoomsKept)
+            _kept.RemoveAt(0);
         Draw();
     }
 
     public void Type(string room)
     {
-        if (!OnlyListens) Ask("typing", _rooms[room]);
+        if (!OnlyListens)
+            Ask("typing", _rooms[room]);
     }
 
     public void Say(string room, string text) => Ask("say", _rooms[room], $",\"text\":\"{text}\"");
@@ -94,8 +100,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     /// <summary>No command of the real page: a hello is not answered room by room, but this join is, once the room is streamed.</summary>
     public void ConfirmOpenRoom(Action confirmed)
     {
-        if (_open is null) confirmed();
-        else Ask("join", _open, ",\"newest\":0", _ => confirmed());
+        if (_open is null)
+            confirmed();
+        else
+            Ask("join", _open, ",\"newest\":0", _ => confirmed());
     }
 
     /// <summary>Asks for the list of rooms, unless a question is under way: then it asks once more after the answer.</summary>
@@ -121,8 +129,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     {
         _nowMs = nowMs;
         Look();
-        if (_unanswered.Count == 0 || !_isUp) return;
-        foreach (var command in _unanswered.Values.Where(command => command.RetryAtMs <= nowMs)) Send(command);
+        if (_unanswered.Count == 0 || !_isUp)
+            return;
+        foreach (var command in _unanswered.Values.Where(command => command.RetryAtMs <= nowMs))
+            Send(command);
     }
 
     /// <param name="frame">Of the server.</param>
@@ -161,11 +171,13 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         _token = welcome.GetProperty("token").GetString();
         SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
         _isUp = true;
-        foreach (var command in _unanswered.Values) Send(command);
+        foreach (var command in _unanswered.Values)
+            Send(command);
         List(listed);
         Watch();
         Focus();
-        if (kind == PageKind.Present) _named.Clear();
+        if (kind == PageKind.Present)
+            _named.Clear();
         Draw();
     }
 
@@ -174,17 +186,20 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         foreach (var entry in list.GetProperty("rooms").EnumerateArray())
         {
             var name = entry.GetProperty("room").GetString()!;
-            if (_rooms.ContainsKey(name)) continue;
+            if (_rooms.ContainsKey(name))
+                continue;
             var room = _rooms[name] = new Room(name) { Read = entry.GetProperty("read").GetInt64() };
             Ask("join", room, ",\"newest\":0", joined =>
             {
                 room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
                 room.IsFollowed = true;
-                if (room.At == 0 && joined.TryGetProperty("at", out var at)) room.At = at.GetInt64();
+                if (room.At == 0 && joined.TryGetProperty("at", out var at))
+                    room.At = at.GetInt64();
             });
         }
 
-        if (_isListOutdated) List();
+        if (_isListOutdated)
+            List();
     }
 
     private void TakeItems(JsonElement frame)
@@ -194,8 +209,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         {
             room.Head = item.GetProperty("seq").GetInt64();
             room.At = item.GetProperty("at").GetInt64();
-            if (item.GetProperty("kind").ValueEquals("message")) Delivered++;
-            if (room != _open) continue;
+            if (item.GetProperty("kind").ValueEquals("message"))
+                Delivered++;
+            if (room != _open)
+                continue;
             Show(room, item);
             Draw();
         }
@@ -204,7 +221,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private void TakeError(JsonElement error)
     {
         var id = error.GetProperty("id").GetInt64();
-        if (!_unanswered.TryGetValue(id, out var command)) return;
+        if (!_unanswered.TryGetValue(id, out var command))
+            return;
         if (error.GetProperty("retry").GetBoolean())
         {
             command.RetryAtMs = _nowMs + (error.TryGetProperty("afterMs", out var after) ? after.GetInt64() : 25);
@@ -212,7 +230,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         }
 
         _unanswered.Remove(id);
-        if (command.Name != "focus") Failed++; // A released server does not know it.
+        if (command.Name != "focus")
+            Failed++; // A released server does not know it.
     }
 
     /// <summary>The released page reads the newest items. The present one reads around the first unread message.</summary>
@@ -228,7 +247,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         Ask("pinnedMessages", room);
         Ask("info", room);
         LoadPage(room, "before", room.Read + 1);
-        if (room.Read < room.Head) LoadPage(room, "after", room.Read);
+        if (room.Read < room.Head)
+            LoadPage(room, "after", room.Read);
     }
 
     private void LoadPage(Room room, string side, long seq)
@@ -236,7 +256,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         room.Loading++;
         Ask("history", room, $",\"{side}\":{seq},\"limit\":50", page =>
         {
-            foreach (var item in page.GetProperty("items").EnumerateArray()) Show(room, item);
+            foreach (var item in page.GetProperty("items").EnumerateArray())
+                Show(room, item);
             room.Loading--;
             Draw();
         });
@@ -244,21 +265,24 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     private static void Show(Room room, JsonElement item)
     {
-        if (item.TryGetProperty("user", out var user)) room.Shown.Add(user.GetString()!);
+        if (item.TryGetProperty("user", out var user))
+            room.Shown.Add(user.GetString()!);
     }
 
     /// <summary>Asks for the display names that the open room needs, one query at a time.</summary>
     private void Draw()
     {
         Look();
-        if (OnlyListens || _isNaming || _open is not { Loading: 0 } room) return;
+        if (OnlyListens || _isNaming || _open is not { Loading: 0 } room)
+            return;
         if (kind == PageKind.Present && _nowMs - _namedSinceMs > NamesFreshMs)
         {
             _named.Clear();
             _namedSinceMs = _nowMs;
         }
 
-        if (room.Shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users) return;
+        if (room.Shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users)
+            return;
         _isNaming = true;
         Ask("users", null, UsersField(users), _ =>
         {
@@ -267,17 +291,20 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         });
     }
 
-    private static string UsersField(IEnumerable<string> users) => $",\"users\":[{string.Join(',', users.Select(user => $"\"{user}\""))}]";
+    private static string UsersField(IEnumerable<string> users) =>
+        $",\"users\":[{string.Join(',', users.Select(user => $"\"{user}\""))}]";
 
     /// <summary>The user sees the end of the open room.</summary>
     private void Look()
     {
-        if (_open is not null && (kind == PageKind.Released || _nowMs >= _open.ReadAtMs + ReadEveryMs)) Read();
+        if (_open is not null && (kind == PageKind.Released || _nowMs >= _open.ReadAtMs + ReadEveryMs))
+            Read();
     }
 
     private void Read()
     {
-        if (OnlyListens || _open is not { Loading: 0 } room || room.Read >= room.Head) return;
+        if (OnlyListens || _open is not { Loading: 0 } room || room.Read >= room.Head)
+            return;
         room.Read = room.Head;
         room.ReadAtMs = _nowMs;
         Ask("read", room, $",\"seq\":{room.Head}");
@@ -287,7 +314,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     private void Focus()
     {
-        if (kind == PageKind.Present) Ask("focus", _open);
+        if (kind == PageKind.Present)
+            Ask("focus", _open);
     }
 
     private void Ask(string name, Room? room, string fields = "", Action<JsonElement>? answered = null)
@@ -295,7 +323,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         var address = room is null ? "" : $",\"room\":\"{room.Name}\"";
         var frame = $$"""{"op":"cmd","id":{{++_lastId}},"cmd":"{{name}}"{{address}}{{fields}}}""";
         var command = _unanswered[_lastId] = new Command(name, frame) { Answered = answered };
-        if (_isUp) Send(command);
+        if (_isUp)
+            Send(command);
     }
 
     private void Send(Command command)

@@ -18,27 +18,50 @@ internal static class UnreadHistory
         var rows = new RoomRows(store);
         var now = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
         var random = new Random(2);
-        await ToAllAsync((id, members) => new(
-            id,
-            [.. members.Select((user, index) => Entry(index + 1, Arrival(Floor.NameOf(user), index), index + 1, 0))],
-            followsOn: false,
-            default,
-            [.. members.Select((user, index) => rows.Member(id, new MemberChange(Floor.NameOf(user), index + 1)))])).ConfigureAwait(false);
+        await ToAllAsync(
+                (id, members) =>
+                    new(
+                        id,
+                        [
+                            .. members.Select(
+                                (user, index) => Entry(index + 1, Arrival(Floor.NameOf(user), index), index + 1, 0)
+                            ),
+                        ],
+                        followsOn: false,
+                        default,
+                        [
+                            .. members.Select(
+                                (user, index) => rows.Member(id, new MemberChange(Floor.NameOf(user), index + 1))
+                            ),
+                        ]
+                    )
+            )
+            .ConfigureAwait(false);
         foreach (var count in Enumerable.Range(1, unread))
         {
-            await ToAllAsync((id, members) => new(
-                id, [Entry(members.Length + count, Message(members), members.Length, count)], followsOn: false, default))
+            await ToAllAsync(
+                    (id, members) =>
+                        new(
+                            id,
+                            [Entry(members.Length + count, Message(members), members.Length, count)],
+                            followsOn: false,
+                            default
+                        )
+                )
                 .ConfigureAwait(false);
         }
 
         Task ToAllAsync(Func<string, int[], EventsWork> work) =>
             Task.WhenAll(floor.Members.Select(room => writer.WriteAsync(work(RoomJournal.IdOf(room.Key), room.Value))));
 
-        SaidEvent Message(int[] members) => new(Floor.NameOf(members[random.Next(members.Length)]), TextIn(members, random));
+        SaidEvent Message(int[] members) =>
+            new(Floor.NameOf(members[random.Next(members.Length)]), TextIn(members, random));
 
         JournalEntry Entry(long seq, RoomEvent happened, int members, long messages)
         {
-            var (serializer, manifest, bytes) = RoomWire.Stored(new StoredEvent(happened, now, default, members) { Messages = messages });
+            var (serializer, manifest, bytes) = RoomWire.Stored(
+                new StoredEvent(happened, now, default, members) { Messages = messages }
+            );
             return new JournalEntry(seq, serializer, manifest, bytes);
         }
     }
@@ -50,5 +73,6 @@ internal static class UnreadHistory
         return $"{mention}The figures for order {random.Next(1_000)} are in, have a look before lunch.";
     }
 
-    private static RoomEvent Arrival(string user, int index) => index == 0 ? new CreatedEvent(user) : new JoinedEvent(user);
+    private static RoomEvent Arrival(string user, int index) =>
+        index == 0 ? new CreatedEvent(user) : new JoinedEvent(user);
 }

@@ -47,7 +47,8 @@ internal sealed class Workday : IDisposable
             .. users.Where(HasSecondDevice).Select(user => DeviceOf(user, user + 1)),
         ];
 
-        Device DeviceOf(int user, int node) => new(kind, Floor.NameOf(user), floor.WatchedBy(user), nodes, node % nodes.Count);
+        Device DeviceOf(int user, int node) =>
+            new(kind, Floor.NameOf(user), floor.WatchedBy(user), nodes, node % nodes.Count);
     }
 
     /// <summary>First the one of each user.</summary>
@@ -65,25 +66,34 @@ internal sealed class Workday : IDisposable
     {
         foreach (var some in Devices.Chunk(StartedAtOnce))
         {
-            foreach (var device in some) device.Start();
+            foreach (var device in some)
+                device.Start();
             await SettleAsync(some).ConfigureAwait(false);
         }
 
-        foreach (var (user, slot) in _slots.Index()) Devices[user].Use(page => page.Open(_floor.RoomOf(user, slot)));
+        foreach (var (user, slot) in _slots.Index())
+            Devices[user].Use(page => page.Open(_floor.RoomOf(user, slot)));
         await SettleAsync(Devices).ConfigureAwait(false);
     }
 
     /// <summary>Makes all devices listeners, or pages again.</summary>
     public Task ListenAsync(bool onlyListen)
     {
-        foreach (var device in Devices) device.Use(page => page.Listen(onlyListen));
+        foreach (var device in Devices)
+            device.Use(page => page.Listen(onlyListen));
         return SettleAsync(Devices);
     }
 
     /// <summary>Works until it is stopped, and then waits until all is delivered or nothing comes any more.</summary>
     public async Task WorkAsync(CancellationToken stop)
     {
-        await Task.Factory.StartNew(() => Work(stop), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+        await Task
+            .Factory.StartNew(
+                () => Work(stop),
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            )
             .ConfigureAwait(false);
         await SettleAsync(Devices).ConfigureAwait(false);
         for (var before = -1L; Missing is > 0 and var missing && missing != before; before = missing)
@@ -92,7 +102,8 @@ internal sealed class Workday : IDisposable
 
     public void Dispose()
     {
-        foreach (var device in Devices) device.Dispose();
+        foreach (var device in Devices)
+            device.Dispose();
     }
 
     private static bool HasSecondDevice(int user) => user / 20 % 2 == user % 2; // Evenly among those who have the same slot open.
@@ -106,12 +117,16 @@ internal sealed class Workday : IDisposable
         {
             var now = _clock.Elapsed.TotalSeconds;
             var passed = now - began;
-            while (_messages - before.Messages < passed * _rate) BeginMessage(now);
-            while (_typing.TryPeek(out var next) && next.Due <= now) Say(_typing.Dequeue());
-            while (movesAround && _changes - before.Changes < passed * _floor.Users / RoomChangeSeconds) ChangeRoom();
+            while (_messages - before.Messages < passed * _rate)
+                BeginMessage(now);
+            while (_typing.TryPeek(out var next) && next.Due <= now)
+                Say(_typing.Dequeue());
+            while (movesAround && _changes - before.Changes < passed * _floor.Users / RoomChangeSeconds)
+                ChangeRoom();
             while (movesAround && _reconnects - before.Reconnects < passed * Devices.Count / ReconnectSeconds)
                 Devices[Next(ref _reconnects, Devices.Count)].Reconnect();
-            if (_clock.ElapsedMilliseconds < tickAtMs) continue;
+            if (_clock.ElapsedMilliseconds < tickAtMs)
+                continue;
             tickAtMs = _clock.ElapsedMilliseconds + TickMs;
             Tick(Devices);
         }
@@ -123,7 +138,8 @@ internal sealed class Workday : IDisposable
     {
         var user = Next(ref _messages, _floor.Users);
         var room = _floor.RoomOf(user, _slots[user]);
-        if (_movesAround) Devices[user].Use(page => page.Type(room));
+        if (_movesAround)
+            Devices[user].Use(page => page.Type(room));
         _typing.Enqueue((now + TypingSeconds, user, room));
     }
 
@@ -148,7 +164,8 @@ internal sealed class Workday : IDisposable
     {
         var now = _clock.ElapsedMilliseconds;
         Action<Page> tick = page => page.Tick(now);
-        foreach (var device in devices) device.Use(tick);
+        foreach (var device in devices)
+            device.Use(tick);
     }
 
     private async Task SettleAsync(IReadOnlyList<Device> devices)

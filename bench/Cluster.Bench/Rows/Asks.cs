@@ -14,17 +14,32 @@ internal static class Asks
         await using var node = await BenchNode.StartAsync("asker", folder.Path, null).ConfigureAwait(false);
         await node.EmptyAsync().ConfigureAwait(false);
         using var peer = new Children();
-        await using var plain = await PlainPresence.JoinAsync(await peer.StartAsync(PlainPresence.Command).ConfigureAwait(false)).ConfigureAwait(false);
-        var (users, presence) = (Enumerable.Range(0, Askers).Select(i => PeerProcess.UserOf("owner", i)).ToArray(), node.Presence);
+        await using var plain = await PlainPresence
+            .JoinAsync(await peer.StartAsync(PlainPresence.Command).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        var (users, presence) = (
+            Enumerable.Range(0, Askers).Select(i => PeerProcess.UserOf("owner", i)).ToArray(),
+            node.Presence
+        );
 
         var (ours, theirs) = (new List<(Window Window, Callers Callers)>(), new List<Window>());
         for (var run = -1; run < options.Runs; run++)
         {
             var seconds = run < 0 ? options.WarmUpSeconds : options.Seconds;
-            var our = await Callers.RunAsync(Askers, seconds, timed: true, [owner.Id], (i, _) => YesAsync(presence.IsOnlineAsync(users[i]))).ConfigureAwait(false);
-            var their = await Callers.RunAsync(Askers, seconds, timed: true, peer.Ids, (i, _) => YesAsync(plain.IsOnlineAsync(users[i]))).ConfigureAwait(false);
-            if (!options.Json) Console.Error.WriteLine($"{our.Window.Rate:0}/s at {our.Window.CpuUsPerOp:0} us; plain {their.Window.Rate:0}/s at {their.Window.CpuUsPerOp:0} us");
-            if (run < 0) continue;
+            var our = await Callers
+                .RunAsync(Askers, seconds, timed: true, [owner.Id], (i, _) =>
+                    YesAsync(presence.IsOnlineAsync(users[i]))
+                )
+                .ConfigureAwait(false);
+            var their = await Callers
+                .RunAsync(Askers, seconds, timed: true, peer.Ids, (i, _) => YesAsync(plain.IsOnlineAsync(users[i])))
+                .ConfigureAwait(false);
+            if (!options.Json)
+                Console.Error.WriteLine(
+                    $"{our.Window.Rate:0}/s at {our.Window.CpuUsPerOp:0} us; plain {their.Window.Rate:0}/s at {their.Window.CpuUsPerOp:0} us"
+                );
+            if (run < 0)
+                continue;
             ours.Add(our);
             theirs.Add(their.Window);
         }
@@ -36,5 +51,8 @@ internal static class Asks
         };
     }
 
-    private static async ValueTask<int> YesAsync(Task<bool> isOnline) => await isOnline.ConfigureAwait(false) ? 1 : throw new InvalidOperationException("Somebody who is connected is not online.");
+    private static async ValueTask<int> YesAsync(Task<bool> isOnline) =>
+        await isOnline.ConfigureAwait(false)
+            ? 1
+            : throw new InvalidOperationException("Somebody who is connected is not online.");
 }

@@ -18,24 +18,37 @@ internal static class Backplanes
         WithBothAsync(options, folder, (ours, theirs) => Comparison.RunAsync("backplane", options, ours, theirs));
 
     /// <summary>The p99 of a busy group with one more client that does not read, as a multiple of the p99 without it.</summary>
-    public static Task<Figure> SlowClientAsync(BenchOptions options, TempFolder folder) => WithBothAsync(options, folder, async (ours, theirs) =>
-    {
-        var (our, their) = (await StallsAsync(options, ours).ConfigureAwait(false), await StallsAsync(options, theirs).ConfigureAwait(false));
-        return new Figure("backplane-slow", Window.Median(our.Select(run => run.P99Us / run.UsualP99Us)), "times the usual p99")
+    public static Task<Figure> SlowClientAsync(BenchOptions options, TempFolder folder) =>
+        WithBothAsync(options, folder, async (ours, theirs) =>
         {
-            P99Us = Window.Median(our.Select(run => run.P99Us)),
-            Yardstick = Window.Median(their.Select(run => run.P99Us / run.UsualP99Us)),
-            More = new Dictionary<string, double>
+            var (our, their) = (
+                await StallsAsync(options, ours).ConfigureAwait(false),
+                await StallsAsync(options, theirs).ConfigureAwait(false)
+            );
+            return new Figure(
+                "backplane-slow",
+                Window.Median(our.Select(run => run.P99Us / run.UsualP99Us)),
+                "times the usual p99"
+            )
             {
-                ["usual_p99_us"] = Window.Median(our.Select(run => run.UsualP99Us)),
-                ["closed"] = our.Count(run => run.IsClosed),
-                ["peer_p99_us"] = Window.Median(their.Select(run => run.P99Us)),
-                ["peer_usual_p99_us"] = Window.Median(their.Select(run => run.UsualP99Us)),
-                ["peer_closed"] = their.Count(run => run.IsClosed),
-            },
-            Config = new Dictionary<string, JsonNode?> { ["members"] = s_busy.Members, ["messages_per_s"] = BusyMessages, ["runs"] = options.Runs },
-        };
-    });
+                P99Us = Window.Median(our.Select(run => run.P99Us)),
+                Yardstick = Window.Median(their.Select(run => run.P99Us / run.UsualP99Us)),
+                More = new Dictionary<string, double>
+                {
+                    ["usual_p99_us"] = Window.Median(our.Select(run => run.UsualP99Us)),
+                    ["closed"] = our.Count(run => run.IsClosed),
+                    ["peer_p99_us"] = Window.Median(their.Select(run => run.P99Us)),
+                    ["peer_usual_p99_us"] = Window.Median(their.Select(run => run.UsualP99Us)),
+                    ["peer_closed"] = their.Count(run => run.IsClosed),
+                },
+                Config = new Dictionary<string, JsonNode?>
+                {
+                    ["members"] = s_busy.Members,
+                    ["messages_per_s"] = BusyMessages,
+                    ["runs"] = options.Runs,
+                },
+            };
+        });
 
     private static async Task<List<Stall>> StallsAsync(BenchOptions options, Side side)
     {
@@ -45,10 +58,13 @@ internal static class Backplanes
         for (var run = 0; run < options.Runs; run++)
         {
             var usual = await TalkAsync(3 * options.Seconds).ConfigureAwait(false);
-            using var deaf = await side.Dialect.ConnectAsync(side.Nodes[run % side.Nodes.Count], "deaf", crowd.RoomOf(0)).ConfigureAwait(false);
+            using var deaf = await side
+                .Dialect.ConnectAsync(side.Nodes[run % side.Nodes.Count], "deaf", crowd.RoomOf(0))
+                .ConfigureAwait(false);
             var stalled = await TalkAsync(3 * options.Seconds).ConfigureAwait(false);
             runs.Add(new Stall(usual.P99Us, stalled.P99Us, await EndsAsync(deaf).ConfigureAwait(false)));
-            if (!options.Json) Console.Error.WriteLine(runs[^1]);
+            if (!options.Json)
+                Console.Error.WriteLine(runs[^1]);
         }
         return runs;
 
@@ -62,7 +78,8 @@ internal static class Backplanes
         var buffer = new byte[65_536];
         try
         {
-            while (socket.State == WebSocketState.Open) await socket.ReceiveAsync(buffer, limit.Token).ConfigureAwait(false);
+            while (socket.State == WebSocketState.Open)
+                await socket.ReceiveAsync(buffer, limit.Token).ConfigureAwait(false);
             return true;
         }
         catch (Exception end) when (end is WebSocketException or OperationCanceledException)
@@ -71,18 +88,29 @@ internal static class Backplanes
         }
     }
 
-    private static async Task<Figure> WithBothAsync(BenchOptions options, TempFolder folder, Func<Side, Side, Task<Figure>> measure)
+    private static async Task<Figure> WithBothAsync(
+        BenchOptions options,
+        TempFolder folder,
+        Func<Side, Side, Task<Figure>> measure
+    )
     {
-        using Children ours = new(), theirs = new();
+        using Children ours = new(),
+            theirs = new();
         var redis = await theirs.StartRedisAsync(folder.Path).ConfigureAwait(false);
         var links = FreePorts.From(9400, options.Nodes);
-        List<Uri> ourNodes = [], theirNodes = [];
+        List<Uri> ourNodes = [],
+            theirNodes = [];
         foreach (var link in links)
         {
-            ourNodes.Add(new Uri(await ours.StartAsync(WebNode.BackplaneCommand, $"{link}", $"{links[0]}").ConfigureAwait(false)));
+            ourNodes.Add(
+                new Uri(await ours.StartAsync(WebNode.BackplaneCommand, $"{link}", $"{links[0]}").ConfigureAwait(false))
+            );
             theirNodes.Add(new Uri(await theirs.StartAsync(WebNode.Command, redis, "").ConfigureAwait(false)));
         }
-        return await measure(new(Dialect.SignalR, ourNodes, () => ours.Ids), new(Dialect.SignalR, theirNodes, () => theirs.Ids))
+        return await measure(
+                new(Dialect.SignalR, ourNodes, () => ours.Ids),
+                new(Dialect.SignalR, theirNodes, () => theirs.Ids)
+            )
             .ConfigureAwait(false);
     }
 

@@ -6,7 +6,8 @@ namespace ActorCluster.Bench.Rows;
 /// <summary>Does nothing, for as many milliseconds as its input begins with.</summary>
 internal sealed class BenchJob : IJob
 {
-    public const string Kind = "wait", Wanted = "--Bench:Jobs=true";
+    public const string Kind = "wait",
+        Wanted = "--Bench:Jobs=true";
 
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
     {

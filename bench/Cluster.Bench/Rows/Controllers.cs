@@ -20,7 +20,16 @@ internal static class Controllers
         using var server = options.Postgres ? PostgresServer.Durable() : null;
         await using var sink = await EffectSink.MakeAsync(folder.Path).ConfigureAwait(false);
         var (kills, switches) = (new List<double>(), new List<double>());
-        await using (var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path, server?.ConnectionString, "--Sample:Beacon", sink.Path))
+        await using (
+            var nodes = new NodeSet(
+                options.Nodes,
+                Servers.Sample,
+                folder.Path,
+                server?.ConnectionString,
+                "--Sample:Beacon",
+                sink.Path
+            )
+        )
         {
             using var http = new HttpClient { Timeout = s_limit };
             for (var run = 0; run < options.Runs; run++)
@@ -31,11 +40,20 @@ internal static class Controllers
 
                 var (holder, term) = await HolderAsync(http, nodes).ConfigureAwait(false);
                 var to = (holder + 1) % nodes.Count;
-                switches.Add(await UntilNextAsync(sink, term, () => SwitchAsync(http, nodes[run % nodes.Count], nodes[to], term)).ConfigureAwait(false));
+                switches.Add(
+                    await UntilNextAsync(sink, term, () => SwitchAsync(http, nodes[run % nodes.Count], nodes[to], term))
+                        .ConfigureAwait(false)
+                );
 
                 (holder, term) = await HolderAsync(http, nodes).ConfigureAwait(false);
                 kills.Add(await UntilNextAsync(sink, term, () => nodes.KillAsync(holder)).ConfigureAwait(false));
-                if (!options.Json) Console.Error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"switched: {switches[^1]:0} ms, killed: {kills[^1]:0} ms"));
+                if (!options.Json)
+                    Console.Error.WriteLine(
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"switched: {switches[^1]:0} ms, killed: {kills[^1]:0} ms"
+                        )
+                    );
             }
             await nodes.StopAllAsync().ConfigureAwait(false);
         }
@@ -51,7 +69,12 @@ internal static class Controllers
                 ["effects"] = sink.Order.Effects,
                 ["overlapping"] = sink.Order.Overlapping,
             },
-            Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["runs"] = options.Runs, ["store"] = server is null ? "sqlite" : "postgres" },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["nodes"] = options.Nodes,
+                ["runs"] = options.Runs,
+                ["store"] = server is null ? "sqlite" : "postgres",
+            },
         };
     }
 
@@ -67,20 +90,45 @@ internal static class Controllers
 
     private static async Task<(int Holder, long Term)> HolderAsync(HttpClient http, NodeSet nodes)
     {
-        for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < s_limit; await Task.Delay(50).ConfigureAwait(false))
+        for (
+            var since = Stopwatch.GetTimestamp();
+            Stopwatch.GetElapsedTime(since) < s_limit;
+            await Task.Delay(50).ConfigureAwait(false)
+        )
         {
-            using var status = JsonDocument.Parse(await http.GetStringAsync(new Uri(nodes[0].Clients, "/cluster/status")).ConfigureAwait(false));
-            if (status.RootElement.GetProperty("singletons").EnumerateArray().FirstOrDefault(s => s.GetProperty("name").GetString() == Name) is not { ValueKind: JsonValueKind.Object } beacon) continue;
+            using var status = JsonDocument.Parse(
+                await http.GetStringAsync(new Uri(nodes[0].Clients, "/cluster/status")).ConfigureAwait(false)
+            );
+            if (
+                status
+                    .RootElement.GetProperty("singletons")
+                    .EnumerateArray()
+                    .FirstOrDefault(s => s.GetProperty("name").GetString() == Name)
+                is not { ValueKind: JsonValueKind.Object } beacon
+            )
+                continue;
             for (var i = 0; i < nodes.Count; i++)
-                if (nodes[i].Name == beacon.GetProperty("holder").GetString()) return (i, beacon.GetProperty("term").GetInt64());
+                if (nodes[i].Name == beacon.GetProperty("holder").GetString())
+                    return (i, beacon.GetProperty("term").GetInt64());
         }
         throw new TimeoutException($"Nobody runs the beacon after {s_limit.TotalSeconds} s.");
     }
 
     private static async Task SwitchAsync(HttpClient http, NodeAddress asked, NodeAddress to, long term)
     {
-        using var order = new StringContent($$"""{"to":"{{to.Name}}","term":{{term}}}""", Encoding.UTF8, "application/json");
-        using var answer = await http.PostAsync(new Uri(asked.Clients, $"/cluster/singletons/{Name}/switch?user=operator"), order).ConfigureAwait(false);
-        if (!answer.IsSuccessStatusCode) throw new InvalidOperationException($"{asked.Name} answered {(int)answer.StatusCode}: {await answer.Content.ReadAsStringAsync().ConfigureAwait(false)}");
+        using var order = new StringContent(
+            $$"""{"to":"{{to.Name}}","term":{{term}}}""",
+            Encoding.UTF8,
+            "application/json"
+        );
+        using var answer = await http.PostAsync(
+                new Uri(asked.Clients, $"/cluster/singletons/{Name}/switch?user=operator"),
+                order
+            )
+            .ConfigureAwait(false);
+        if (!answer.IsSuccessStatusCode)
+            throw new InvalidOperationException(
+                $"{asked.Name} answered {(int)answer.StatusCode}: {await answer.Content.ReadAsStringAsync().ConfigureAwait(false)}"
+            );
     }
 }

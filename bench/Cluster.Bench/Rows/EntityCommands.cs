@@ -12,24 +12,42 @@ internal static class EntityCommands
     /// <summary>The setting that gives a <see cref="BenchNode"/> the kind.</summary>
     public const string Wanted = "--Bench:Entities=true";
 
-    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) => options.Postgres
-        ? PostgresAsync(options, folder)
-        : RunAsync("entities", options, folder, null, new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, "stock.db")}", ""));
+    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) =>
+        options.Postgres
+            ? PostgresAsync(options, folder)
+            : RunAsync(
+                "entities",
+                options,
+                folder,
+                null,
+                new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, "stock.db")}", "")
+            );
 
     public static async Task<Figure> PostgresAsync(BenchOptions options, TempFolder folder)
     {
         using var server = PostgresServer.Durable();
-        return await RunAsync("entities-postgres", options, folder, server.ConnectionString, server.Store("stock")).ConfigureAwait(false);
+        return await RunAsync("entities-postgres", options, folder, server.ConnectionString, server.Store("stock"))
+            .ConfigureAwait(false);
     }
 
-    private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, string? postgres, StoreAddress stockStore)
+    private static async Task<Figure> RunAsync(
+        string name,
+        BenchOptions options,
+        TempFolder folder,
+        string? postgres,
+        StoreAddress stockStore
+    )
     {
         await using var node = await BenchNode.StartAsync("node1", folder.Path, postgres, Wanted).ConfigureAwait(false);
         var peers = new List<PeerProcess>();
         try
         {
             for (var number = 2; number <= options.Nodes; number++)
-                peers.Add(await PeerProcess.StartAsync($"node{number}", folder.Path, 0, postgres, Wanted).ConfigureAwait(false));
+                peers.Add(
+                    await PeerProcess
+                        .StartAsync($"node{number}", folder.Path, 0, postgres, Wanted)
+                        .ConfigureAwait(false)
+                );
             await using var stock = await StockAccounts.StartAsync(stockStore, options.Nodes).ConfigureAwait(false);
 
             var accounts = node.Accounts;
@@ -43,7 +61,8 @@ internal static class EntityCommands
         }
         finally
         {
-            foreach (var peer in peers) await peer.DisposeAsync().ConfigureAwait(false);
+            foreach (var peer in peers)
+                await peer.DisposeAsync().ConfigureAwait(false);
         }
     }
 
@@ -60,10 +79,16 @@ internal static class EntityCommands
         {
             our.Add(await ours.RunAsync(options.Seconds).ConfigureAwait(false));
             their.Add(await stock.RunAsync(options.Seconds).ConfigureAwait(false));
-            if (!options.Json) Console.Error.WriteLine($"{our[^1].Window.Rate:0} commands/s, stock {their[^1].Window.Rate:0}");
+            if (!options.Json)
+                Console.Error.WriteLine($"{our[^1].Window.Rate:0} commands/s, stock {their[^1].Window.Rate:0}");
         }
 
-        return Figure.Beside(name, "commands/s", our.ConvertAll(turn => turn.Window), their.ConvertAll(turn => turn.Window)) with
+        return Figure.Beside(
+            name,
+            "commands/s",
+            our.ConvertAll(turn => turn.Window),
+            their.ConvertAll(turn => turn.Window)
+        ) with
         {
             P50Us = Window.Median(our.Select(turn => turn.Callers.Percentile(0.5))),
             P99Us = Window.Median(our.Select(turn => turn.Callers.Percentile(0.99))),
@@ -87,7 +112,12 @@ internal static class EntityCommands
     }
 
     /// <summary>The callers of one cluster, and what was acknowledged to them.</summary>
-    private sealed class Side(BenchOptions options, int[] processes, Func<string, int, Task<EntityReply>> deposit, Func<string, Task<Account>> read)
+    private sealed class Side(
+        BenchOptions options,
+        int[] processes,
+        Func<string, int, Task<EntityReply>> deposit,
+        Func<string, Task<Account>> read
+    )
     {
         private readonly string[] _ids = [.. Enumerable.Range(0, options.Rooms).Select(i => $"account-{i}")];
         private readonly long[] _deposits = new long[options.Rooms];
@@ -96,7 +126,8 @@ internal static class EntityCommands
         /// <summary>Loads the entities, a few at a time, since a node that has just started is slow.</summary>
         public async Task LoadAsync()
         {
-            foreach (var some in _ids.Chunk(64)) await Task.WhenAll(some.Select(read)).ConfigureAwait(false);
+            foreach (var some in _ids.Chunk(64))
+                await Task.WhenAll(some.Select(read)).ConfigureAwait(false);
         }
 
         public Task<(Window Window, Callers Callers)> RunAsync(double seconds) =>
@@ -109,7 +140,8 @@ internal static class EntityCommands
             {
                 var expected = new Account(_deposits[index], _balances[index]);
                 var found = await read(id).ConfigureAwait(false);
-                if (found != expected) throw new InvalidOperationException($"{id} is {found}, but {expected} was acknowledged.");
+                if (found != expected)
+                    throw new InvalidOperationException($"{id} is {found}, but {expected} was acknowledged.");
             }
 
             return _deposits.Sum();
@@ -120,7 +152,8 @@ internal static class EntityCommands
             var index = (int)((caller + (done * 7)) % _ids.Length);
             var amount = 1 + caller;
             var reply = await deposit(_ids[index], amount).ConfigureAwait(false);
-            if (reply.Rejection is not null) throw new InvalidOperationException($"A deposit was rejected: {reply.Rejection}.");
+            if (reply.Rejection is not null)
+                throw new InvalidOperationException($"A deposit was rejected: {reply.Rejection}.");
             Interlocked.Increment(ref _deposits[index]);
             Interlocked.Add(ref _balances[index], amount);
             return 1;

@@ -17,21 +17,31 @@ internal static class Feeds
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         using var server = PostgresServer.Durable();
-        await using var node = await BenchNode.StartAsync("node1", folder.Path, server.ConnectionString, Wanted).ConfigureAwait(false);
+        await using var node = await BenchNode
+            .StartAsync("node1", folder.Path, server.ConnectionString, Wanted)
+            .ConfigureAwait(false);
         var names = Enumerable.Range(0, options.Rooms).Select(i => $"room-{i}").ToArray();
         await Task.WhenAll(names.Select(room => Persist.JoinAsync(node.Rooms, room))).ConfigureAwait(false);
         var written = (long)names.Length;
-        var (handled, writers, behindMs, delays) = (new List<Window>(), new List<Window>(), new List<double>(), new Latencies());
+        var (handled, writers, behindMs, delays) = (
+            new List<Window>(),
+            new List<Window>(),
+            new List<double>(),
+            new Latencies()
+        );
         for (var run = -1; run < options.Runs; run++)
         {
             var (before, close) = (Handler.Count, Window.Open());
-            var (window, callers) = await Callers.RunAsync(options.Callers, options.Seconds, timed: false, [], SayAsync).ConfigureAwait(false);
+            var (window, callers) = await Callers
+                .RunAsync(options.Callers, options.Seconds, timed: false, [], SayAsync)
+                .ConfigureAwait(false);
             var feed = close(Handler.Count - before);
             var behind = await CatchUpAsync(callers.Total).ConfigureAwait(false);
             Handler.Delays = run < 0 ? null : delays;
             await CatchUpAsync(await PaceAsync().ConfigureAwait(false)).ConfigureAwait(false);
             Handler.Delays = null;
-            if (run < 0) continue; // Warms up.
+            if (run < 0)
+                continue; // Warms up.
             handled.Add(feed);
             writers.Add(window);
             behindMs.Add(behind.TotalMilliseconds);
@@ -53,15 +63,24 @@ internal static class Feeds
 
         async ValueTask<int> SayAsync(int caller, long done)
         {
-            var reply = await node.Rooms.SayAsync(names[(int)((caller + (done * 7)) % names.Length)], "ann", s_text).ConfigureAwait(false);
-            return reply.Refusal == RoomRefusal.None ? 1 : throw new InvalidOperationException($"Refused: {reply.Refusal}.");
+            var reply = await node
+                .Rooms.SayAsync(names[(int)((caller + (done * 7)) % names.Length)], "ann", s_text)
+                .ConfigureAwait(false);
+            return reply.Refusal == RoomRefusal.None
+                ? 1
+                : throw new InvalidOperationException($"Refused: {reply.Refusal}.");
         }
 
         async Task<long> PaceAsync()
         {
             var sent = new List<Task>();
-            for (var since = Stopwatch.StartNew(); since.Elapsed.TotalSeconds < options.Seconds; await Task.Delay(2).ConfigureAwait(false))
-                while (sent.Count < since.Elapsed.TotalSeconds * PacedRate) sent.Add(SayAsync(0, sent.Count).AsTask());
+            for (
+                var since = Stopwatch.StartNew();
+                since.Elapsed.TotalSeconds < options.Seconds;
+                await Task.Delay(2).ConfigureAwait(false)
+            )
+                while (sent.Count < since.Elapsed.TotalSeconds * PacedRate)
+                    sent.Add(SayAsync(0, sent.Count).AsTask());
             await Task.WhenAll(sent).ConfigureAwait(false);
             return sent.Count;
         }
@@ -71,7 +90,8 @@ internal static class Feeds
             written += more;
             var since = Stopwatch.StartNew();
             using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-            while (Handler.Count < written) await Task.Delay(2, limit.Token).ConfigureAwait(false);
+            while (Handler.Count < written)
+                await Task.Delay(2, limit.Token).ConfigureAwait(false);
             return since.Elapsed;
         }
     }
@@ -89,7 +109,8 @@ internal static class Feeds
         {
             if (Delays is { } delays)
             {
-                lock (delays) delays.Add((long)((DateTimeOffset.UtcNow - feedEvent.Entry.At).TotalSeconds * Stopwatch.Frequency));
+                lock (delays)
+                    delays.Add((long)((DateTimeOffset.UtcNow - feedEvent.Entry.At).TotalSeconds * Stopwatch.Frequency));
             }
             Interlocked.Increment(ref s_count);
             return Task.CompletedTask;

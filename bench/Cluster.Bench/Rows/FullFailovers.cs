@@ -25,12 +25,21 @@ internal static class FullFailovers
         {
             using var server = onPostgres ? PostgresServer.Durable() : null;
             var data = Directory.CreateDirectory(Path.Combine(folder.Path, $"{run}")).FullName;
-            await using var nodes = new NodeSet(options.Nodes, Servers.Sample, data, server?.ConnectionString, options.Settings);
+            await using var nodes = new NodeSet(
+                options.Nodes,
+                Servers.Sample,
+                data,
+                server?.ConnectionString,
+                options.Settings
+            );
             await nodes.StartAllAsync(default).ConfigureAwait(false);
-            var store = server is null ? StoreLocation.OfFile(nodes.StoreFile) : new StoreAddress(true, server.ConnectionString, "actorcluster");
+            var store = server is null
+                ? StoreLocation.OfFile(nodes.StoreFile)
+                : new StoreAddress(true, server.ConnectionString, "actorcluster");
             var victim = (options.Kill > 0 ? options.Kill - 1 : run) % options.Nodes;
             runs.Add(await KillAsync(nodes, store, victim, options.Awake!.Value * options.Nodes).ConfigureAwait(false));
-            if (!options.Json) Console.Error.WriteLine($"{nodes[victim].Name}: {runs[^1]}");
+            if (!options.Json)
+                Console.Error.WriteLine($"{nodes[victim].Name}: {runs[^1]}");
         }
         return new Figure(name, Window.Median(runs.Select(run => run.LastMs)), "ms")
         {
@@ -57,32 +66,55 @@ internal static class FullFailovers
         var clients = new List<ManyRooms>();
         try
         {
-            foreach (var (number, own) in Enumerable.Range(0, rooms).Select(room => $"room{room}").Chunk(RoomsPerClient).Index())
-                clients.Add(await ManyRooms.ConnectAsync(nodes[survivors[number % survivors.Count]].Clients, $"user{number}", own).ConfigureAwait(false));
+            foreach (
+                var (number, own) in Enumerable
+                    .Range(0, rooms)
+                    .Select(room => $"room{room}")
+                    .Chunk(RoomsPerClient)
+                    .Index()
+            )
+                clients.Add(
+                    await ManyRooms
+                        .ConnectAsync(nodes[survivors[number % survivors.Count]].Clients, $"user{number}", own)
+                        .ConfigureAwait(false)
+                );
             await EachAsync(client => client.JoinAsync()).ConfigureAwait(false);
-            for (var i = 0; i < MessagesBefore; i++) await EachAsync(client => client.SayAsync(static _ => true)).ConfigureAwait(false);
+            for (var i = 0; i < MessagesBefore; i++)
+                await EachAsync(client => client.SayAsync(static _ => true)).ConfigureAwait(false);
             await nodes.WaitForSpreadAsync(default).ConfigureAwait(false);
             await Task.Delay(TimeSpan.FromSeconds(5)).ConfigureAwait(false); // The table of homes is two seconds behind.
             var shards = await ShardsAsync(store, nodes[victim].Name).ConfigureAwait(false);
 
             var killed = Stopwatch.GetTimestamp();
             var dying = nodes.KillAsync(victim);
-            var answers = (await Task.WhenAll(clients.Select(client => client.SayAsync(room => shards.Contains(ChatRoomRegion.ShardOf(room)))))
-                .ConfigureAwait(false)).SelectMany(some => some).ToList();
+            var answers = (
+                await Task.WhenAll(
+                        clients.Select(client => client.SayAsync(room => shards.Contains(ChatRoomRegion.ShardOf(room))))
+                    )
+                    .ConfigureAwait(false)
+            )
+                .SelectMany(some => some)
+                .ToList();
             await dying.ConfigureAwait(false);
             return new Outcome(
-                answers.Count, Ms(answers.Min(answer => answer.At)), Ms(answers.Max(answer => answer.At)),
-                answers.Count(answer => answer.Seq != MessagesBefore + 2));
+                answers.Count,
+                Ms(answers.Min(answer => answer.At)),
+                Ms(answers.Max(answer => answer.At)),
+                answers.Count(answer => answer.Seq != MessagesBefore + 2)
+            );
 
             double Ms(long at) => Math.Round(Stopwatch.GetElapsedTime(killed, at).TotalMilliseconds);
         }
         finally
         {
-            foreach (var client in clients) client.Dispose();
+            foreach (var client in clients)
+                client.Dispose();
         }
 
         Task EachAsync(Func<ManyRooms, Task> act) =>
-            Parallel.ForEachAsync(clients, new ParallelOptions { MaxDegreeOfParallelism = 10 }, async (client, _) => await act(client).ConfigureAwait(false));
+            Parallel.ForEachAsync(clients, new ParallelOptions { MaxDegreeOfParallelism = 10 }, async (client, _) =>
+                await act(client).ConfigureAwait(false)
+            );
     }
 
     private static async Task<HashSet<string>> ShardsAsync(StoreAddress store, string node)

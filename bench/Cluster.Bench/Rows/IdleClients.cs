@@ -19,15 +19,33 @@ internal static class IdleClients
         var (ours, bare, hub) = (new List<double>(), new List<double>(), new List<double>());
         for (var run = 0; run < options.Runs; run++)
         {
-            await using (var nodes = new NodeSet(1, Servers.Sample, Directory.CreateDirectory(Path.Combine(folder.Path, $"{run}")).FullName))
+            await using (
+                var nodes = new NodeSet(
+                    1,
+                    Servers.Sample,
+                    Directory.CreateDirectory(Path.Combine(folder.Path, $"{run}")).FullName
+                )
+            )
             {
                 await nodes.StartAllAsync(default).ConfigureAwait(false);
-                ours.Add(await BytesAsync(Dialect.Ours, nodes[0].Clients, nodes.ProcessOf(0), clients).ConfigureAwait(false));
+                ours.Add(
+                    await BytesAsync(Dialect.Ours, nodes[0].Clients, nodes.ProcessOf(0), clients).ConfigureAwait(false)
+                );
             }
-            foreach (var (dialect, figures) in ((Dialect, List<double>)[])[(Dialect.Bare, bare), (Dialect.SignalR, hub)])
+            foreach (
+                var (dialect, figures) in ((Dialect, List<double>)[])[(Dialect.Bare, bare), (Dialect.SignalR, hub)]
+            )
             {
                 using var peer = new Children();
-                figures.Add(await BytesAsync(dialect, new Uri(await peer.StartAsync(WebNode.Command, "", "").ConfigureAwait(false)), peer.Ids[0], clients).ConfigureAwait(false));
+                figures.Add(
+                    await BytesAsync(
+                            dialect,
+                            new Uri(await peer.StartAsync(WebNode.Command, "", "").ConfigureAwait(false)),
+                            peer.Ids[0],
+                            clients
+                        )
+                        .ConfigureAwait(false)
+                );
             }
         }
         return new Figure("idle-client", Window.Median(ours), "bytes")
@@ -43,14 +61,25 @@ internal static class IdleClients
     {
         var sockets = new ConcurrentBag<WebSocket>();
         var first = Shape.Medium.Members; // They pay for what is made once.
-        var (before, after) = (await ResidentWithAsync(first).ConfigureAwait(false), await ResidentWithAsync(clients).ConfigureAwait(false));
-        foreach (var socket in sockets) socket.Dispose();
+        var (before, after) = (
+            await ResidentWithAsync(first).ConfigureAwait(false),
+            await ResidentWithAsync(clients).ConfigureAwait(false)
+        );
+        foreach (var socket in sockets)
+            socket.Dispose();
         return (after - before) / (double)(clients - first);
 
         async Task<long> ResidentWithAsync(int count)
         {
-            await Parallel.ForAsync(sockets.Count, count, new ParallelOptions { MaxDegreeOfParallelism = 50 }, async (i, _) =>
-                sockets.Add(await dialect.ConnectAsync(node, $"user{i}", $"room{i / Shape.Medium.Members}").ConfigureAwait(false))).ConfigureAwait(false);
+            await Parallel
+                .ForAsync(sockets.Count, count, new ParallelOptions { MaxDegreeOfParallelism = 50 }, async (i, _) =>
+                    sockets.Add(
+                        await dialect
+                            .ConnectAsync(node, $"user{i}", $"room{i / Shape.Medium.Members}")
+                            .ConfigureAwait(false)
+                    )
+                )
+                .ConfigureAwait(false);
             using var process = Process.GetProcessById(server);
             return process.WorkingSet64;
         }

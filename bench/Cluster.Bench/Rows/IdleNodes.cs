@@ -13,7 +13,9 @@ internal static class IdleNodes
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         using var database = options.Postgres ? PostgresServer.Durable() : null;
-        await using var servers = await Servers.StartAsync(options.Nodes, folder.Path, database?.ConnectionString).ConfigureAwait(false);
+        await using var servers = await Servers
+            .StartAsync(options.Nodes, folder.Path, database?.ConnectionString)
+            .ConfigureAwait(false);
         await servers.ReadyAsync().ConfigureAwait(false);
         await servers.Speakers.DisposeAsync().ConfigureAwait(false);
         await Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds)).ConfigureAwait(false);
@@ -29,7 +31,8 @@ internal static class IdleNodes
             await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
             var nodeSeconds = options.Nodes * Stopwatch.GetElapsedTime(began).TotalSeconds;
             shares.Add(100 * (processes.Sum(CpuSeconds) - cpuBefore) / nodeSeconds);
-            var woken = WakeUps(processes).Sum(thread => Math.Max(0, thread.Value - wakeUpsBefore.GetValueOrDefault(thread.Key)));
+            var woken = WakeUps(processes)
+                .Sum(thread => Math.Max(0, thread.Value - wakeUpsBefore.GetValueOrDefault(thread.Key)));
             wakeUps.Add(woken / nodeSeconds);
         }
 
@@ -53,17 +56,19 @@ internal static class IdleNodes
     }
 
     /// <summary>How often each thread has gone to sleep; empty where the system does not tell.</summary>
-    private static Dictionary<string, long> WakeUps(List<int> processes) => processes
-        .Select(id => string.Create(CultureInfo.InvariantCulture, $"/proc/{id}/task"))
-        .Where(Directory.Exists)
-        .SelectMany(Directory.EnumerateDirectories)
-        .ToDictionary(thread => thread, WakeUpsOfThread);
+    private static Dictionary<string, long> WakeUps(List<int> processes) =>
+        processes
+            .Select(id => string.Create(CultureInfo.InvariantCulture, $"/proc/{id}/task"))
+            .Where(Directory.Exists)
+            .SelectMany(Directory.EnumerateDirectories)
+            .ToDictionary(thread => thread, WakeUpsOfThread);
 
     private static long WakeUpsOfThread(string folder)
     {
         try
         {
-            var line = File.ReadLines(Path.Combine(folder, "status")).First(line => line.StartsWith(WakeUpsField, StringComparison.Ordinal));
+            var line = File.ReadLines(Path.Combine(folder, "status"))
+                .First(line => line.StartsWith(WakeUpsField, StringComparison.Ordinal));
             return long.Parse(line.AsSpan(WakeUpsField.Length), CultureInfo.InvariantCulture);
         }
         catch (IOException)

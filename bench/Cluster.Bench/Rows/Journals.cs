@@ -11,9 +11,14 @@ internal static class Journals
     private const int StoredEvents = 100_000;
     private const int EventsOfARecovery = 10;
 
-    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) => options.Postgres
-        ? PostgresAsync(options, folder)
-        : RunAsync("journal", options, name => new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, name)}.db", ""));
+    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) =>
+        options.Postgres
+            ? PostgresAsync(options, folder)
+            : RunAsync("journal", options, name => new StoreAddress(
+                false,
+                $"Data Source={Path.Combine(folder.Path, name)}.db",
+                ""
+            ));
 
     public static async Task<Figure> PostgresAsync(BenchOptions options, TempFolder _)
     {
@@ -27,13 +32,16 @@ internal static class Journals
         await using var stock = PersistentActors.OnStockPlugins(storeOf("stock"));
         var sleepers = (options.Messages ?? StoredEvents) / EventsOfARecovery;
 
-        await Task.WhenAll(ours.StartWritersAsync(options.Callers), stock.StartWritersAsync(options.Callers)).ConfigureAwait(false);
+        await Task.WhenAll(ours.StartWritersAsync(options.Callers), stock.StartWritersAsync(options.Callers))
+            .ConfigureAwait(false);
         await ours.WriteAsync(options.WarmUpSeconds).ConfigureAwait(false);
         await stock.WriteAsync(options.WarmUpSeconds).ConfigureAwait(false);
         var writes = await InTurnsAsync("events", actors => actors.WriteAsync(options.Seconds)).ConfigureAwait(false);
 
-        await Task.WhenAll(ours.FillAsync(sleepers, EventsOfARecovery), stock.FillAsync(sleepers, EventsOfARecovery)).ConfigureAwait(false);
-        var recoveries = await InTurnsAsync("recoveries", actors => actors.RecoverAsync(sleepers, EventsOfARecovery)).ConfigureAwait(false);
+        await Task.WhenAll(ours.FillAsync(sleepers, EventsOfARecovery), stock.FillAsync(sleepers, EventsOfARecovery))
+            .ConfigureAwait(false);
+        var recoveries = await InTurnsAsync("recoveries", actors => actors.RecoverAsync(sleepers, EventsOfARecovery))
+            .ConfigureAwait(false);
 
         return writes with
         {
@@ -63,7 +71,8 @@ internal static class Journals
             {
                 windows.Add(await measure(ours).ConfigureAwait(false));
                 yardsticks.Add(await measure(stock).ConfigureAwait(false));
-                if (!options.Json) Console.Error.WriteLine($"{windows[^1].Rate:0} {unit}/s, stock {yardsticks[^1].Rate:0}");
+                if (!options.Json)
+                    Console.Error.WriteLine($"{windows[^1].Rate:0} {unit}/s, stock {yardsticks[^1].Rate:0}");
             }
 
             return Figure.Beside(name, $"{unit}/s", windows[1..], yardsticks[1..]); // The first turn does not count.

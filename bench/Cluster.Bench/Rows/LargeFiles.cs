@@ -21,16 +21,25 @@ internal static class LargeFiles
     {
         using var server = new SeaweedServer();
         using var store = new S3FileStore(server.OptionsFor(""));
-        return await RunAsync("files-s3", options, folder, new() { S3 = server.OptionsFor("") }, store).ConfigureAwait(false);
+        return await RunAsync("files-s3", options, folder, new() { S3 = server.OptionsFor("") }, store)
+            .ConfigureAwait(false);
     }
 
     private static async Task<Figure> RunAsync(
-        string name, BenchOptions options, TempFolder folder, FileStoreOptions files, IFileStore store)
+        string name,
+        BenchOptions options,
+        TempFolder folder,
+        FileStoreOptions files,
+        IFileStore store
+    )
     {
         var bytes = (long)options.Megabytes << 20;
         files.Store = store.Name;
         files.MaxSize = "64 GB";
-        string[] settings = [.. OptionValues.Of(files, "Cluster:Files").Select(setting => $"--{setting.Key}={setting.Value}")];
+        string[] settings =
+        [
+            .. OptionValues.Of(files, "Cluster:Files").Select(setting => $"--{setting.Key}={setting.Value}"),
+        ];
         await using var nodes = new NodeSet(1, Servers.Sample, folder.Path, null, settings);
         await nodes.StartAllAsync(default).ConfigureAwait(false);
         using var http = new HttpClient { Timeout = Timeout.InfiniteTimeSpan };
@@ -42,7 +51,12 @@ internal static class LargeFiles
         var before = node.WorkingSet64;
         List<(Speeds Node, Speeds Alone)> turns = [];
         for (var run = 0; run < options.Runs; run++)
-            turns.Add((await ThroughNodeAsync(http, bytes).ConfigureAwait(false), await AloneAsync(store, bytes).ConfigureAwait(false)));
+            turns.Add(
+                (
+                    await ThroughNodeAsync(http, bytes).ConfigureAwait(false),
+                    await AloneAsync(store, bytes).ConfigureAwait(false)
+                )
+            );
         node.Refresh();
         return new Figure(name, Window.Median(turns.Select(turn => turn.Node.Up)), "MB/s")
         {
@@ -64,12 +78,21 @@ internal static class LargeFiles
     private static async Task<Speeds> ThroughNodeAsync(HttpClient http, long bytes)
     {
         var watch = Stopwatch.StartNew();
-        using var content = new StreamContent(new Noise(bytes), ForwardStream.PieceBytes) { Headers = { ContentLength = bytes } };
+        using var content = new StreamContent(new Noise(bytes), ForwardStream.PieceBytes)
+        {
+            Headers = { ContentLength = bytes },
+        };
         var id = (await PostAsync(http, "files?filename=large&", content).ConfigureAwait(false))["id"];
         var up = watch.Elapsed;
-        using var message = new StringContent($$"""{"text":"here","files":["{{id}}"]}""", Encoding.UTF8, "application/json");
+        using var message = new StringContent(
+            $$"""{"text":"here","files":["{{id}}"]}""",
+            Encoding.UTF8,
+            "application/json"
+        );
         await PostAsync(http, "messages?", message).ConfigureAwait(false);
-        var down = ReadAsync(bytes, async () => await http.GetStreamAsync(Signed($"files/{id}?")).ConfigureAwait(false));
+        var down = ReadAsync(bytes, async () =>
+            await http.GetStreamAsync(Signed($"files/{id}?")).ConfigureAwait(false)
+        );
         return Speeds.Of(bytes, up, await down.ConfigureAwait(false));
     }
 
@@ -79,7 +102,10 @@ internal static class LargeFiles
         var watch = Stopwatch.StartNew();
         await store.WriteAsync(key, new Noise(bytes), bytes, default).ConfigureAwait(false);
         var speeds = Speeds.Of(
-            bytes, watch.Elapsed, await ReadAsync(bytes, () => store.OpenAsync(key, 0, bytes, default)).ConfigureAwait(false));
+            bytes,
+            watch.Elapsed,
+            await ReadAsync(bytes, () => store.OpenAsync(key, 0, bytes, default)).ConfigureAwait(false)
+        );
         await store.DeleteAsync(key, default).ConfigureAwait(false);
         return speeds;
     }
@@ -94,9 +120,11 @@ internal static class LargeFiles
     private static async Task<TimeSpan> ReadAsync(long bytes, Func<Task<Stream?>> open)
     {
         var watch = Stopwatch.StartNew();
-        await using var content = await open().ConfigureAwait(false) ?? throw new InvalidOperationException("The file is missing.");
+        await using var content = await open().ConfigureAwait(false)
+            ?? throw new InvalidOperationException("The file is missing.");
         var buffer = new byte[ForwardStream.PieceBytes];
-        while (await content.ReadAsync(buffer).ConfigureAwait(false) is > 0 and var read) bytes -= read;
+        while (await content.ReadAsync(buffer).ConfigureAwait(false) is > 0 and var read)
+            bytes -= read;
         return bytes == 0 ? watch.Elapsed : throw new InvalidOperationException($"The file lacks {bytes} bytes.");
     }
 
@@ -110,7 +138,9 @@ internal static class LargeFiles
     /// <summary>Bytes that a store cannot compress, at the cost of a copy.</summary>
     private sealed class Noise(long left) : ForwardStream
     {
-        private static readonly byte[] s_random = System.Security.Cryptography.RandomNumberGenerator.GetBytes(PieceBytes);
+        private static readonly byte[] s_random = System.Security.Cryptography.RandomNumberGenerator.GetBytes(
+            PieceBytes
+        );
 
         public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
         {

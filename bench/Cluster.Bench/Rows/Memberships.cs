@@ -33,8 +33,13 @@ internal static class Memberships
             // A hub for each size, so that none finds tables that have grown already.
             await MeasureAsync<WarmUpHub>(nodes, options.Connections, options.Callers).ConfigureAwait(false);
             var few = await MeasureAsync<SmallHub>(nodes, options.Connections, options.Callers).ConfigureAwait(false);
-            var many = await MeasureAsync<LargeHub>(nodes, 10 * options.Connections, options.Callers).ConfigureAwait(false);
-            return new Figure("backplane-groups", many.JoinSeconds / few.JoinSeconds, "times the time for ten times the connections")
+            var many = await MeasureAsync<LargeHub>(nodes, 10 * options.Connections, options.Callers)
+                .ConfigureAwait(false);
+            return new Figure(
+                "backplane-groups",
+                many.JoinSeconds / few.JoinSeconds,
+                "times the time for ten times the connections"
+            )
             {
                 More = new Dictionary<string, double>
                 {
@@ -45,7 +50,11 @@ internal static class Memberships
                     ["mb_per_node"] = few.Bytes / 1e6 / nodes.Count,
                     ["tenfold_mb_per_node"] = many.Bytes / 1e6 / nodes.Count,
                 },
-                Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["connections"] = options.Connections },
+                Config = new Dictionary<string, JsonNode?>
+                {
+                    ["nodes"] = options.Nodes,
+                    ["connections"] = options.Connections,
+                },
             };
         }
         finally
@@ -55,41 +64,67 @@ internal static class Memberships
         }
     }
 
-    private static async Task<(double JoinSeconds, double LeaveSeconds, long Bytes)> MeasureAsync<THub>(List<IHost> nodes, int count, int callers)
+    private static async Task<(double JoinSeconds, double LeaveSeconds, long Bytes)> MeasureAsync<THub>(
+        List<IHost> nodes,
+        int count,
+        int callers
+    )
         where THub : Hub
     {
         var managers = nodes.ConvertAll(node => node.Services.GetRequiredService<HubLifetimeManager<THub>>());
         var protocol = new JsonHubProtocol();
-        var connections = Enumerable.Range(0, count).Select(number =>
-            new HubConnectionContext(new DefaultConnectionContext($"{number:x22}"), new(), NullLoggerFactory.Instance)
+        var connections = Enumerable
+            .Range(0, count)
+            .Select(number => new HubConnectionContext(
+                new DefaultConnectionContext($"{number:x22}"),
+                new(),
+                NullLoggerFactory.Instance
+            )
             {
                 Protocol = protocol,
                 UserIdentifier = $"user{number}",
-            }).ToList();
+            })
+            .ToList();
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var joining = await ForAllAsync(expected: count, async (manager, number) =>
-        {
-            await manager.OnConnectedAsync(connections[number]).ConfigureAwait(false);
-            await manager.AddToGroupAsync(connections[number].ConnectionId, $"group{number / GroupSize}").ConfigureAwait(false);
-            await manager.AddToGroupAsync(connections[number].ConnectionId, "all").ConfigureAwait(false);
-        }).ConfigureAwait(false);
+            {
+                await manager.OnConnectedAsync(connections[number]).ConfigureAwait(false);
+                await manager
+                    .AddToGroupAsync(connections[number].ConnectionId, $"group{number / GroupSize}")
+                    .ConfigureAwait(false);
+                await manager.AddToGroupAsync(connections[number].ConnectionId, "all").ConfigureAwait(false);
+            })
+            .ConfigureAwait(false);
         var bytes = GC.GetTotalMemory(forceFullCollection: true) - before;
-        var leaving = await ForAllAsync(expected: 0, (manager, number) => manager.OnDisconnectedAsync(connections[number])).ConfigureAwait(false);
+        var leaving = await ForAllAsync(expected: 0, (manager, number) =>
+                manager.OnDisconnectedAsync(connections[number])
+            )
+            .ConfigureAwait(false);
         connections.Clear(); // The next measurement continues on this stack.
         return (joining, leaving, bytes);
 
         async Task<double> ForAllAsync(int expected, Func<HubLifetimeManager<THub>, int, Task> step)
         {
             var clock = Stopwatch.StartNew();
-            await Task.WhenAll(Enumerable.Range(0, callers).Select(async first =>
-            {
-                for (var number = first; number < count; number += callers) await step(managers[number % managers.Count], number).ConfigureAwait(false);
-            })).ConfigureAwait(false);
+            await Task.WhenAll(
+                    Enumerable
+                        .Range(0, callers)
+                        .Select(async first =>
+                        {
+                            for (var number = first; number < count; number += callers)
+                                await step(managers[number % managers.Count], number).ConfigureAwait(false);
+                        })
+                )
+                .ConfigureAwait(false);
             foreach (var directory in nodes.Select(node => node.Services.GetRequiredService<IHubDirectory<THub>>()))
             {
-                while (await directory.CountConnectionsAsync("all").ConfigureAwait(false) is var listed && listed != expected)
+                while (
+                    await directory.CountConnectionsAsync("all").ConfigureAwait(false) is var listed
+                    && listed != expected
+                )
                 {
-                    if (clock.Elapsed.TotalMinutes > 10) throw new TimeoutException($"A node lists {listed} connections, not {expected}.");
+                    if (clock.Elapsed.TotalMinutes > 10)
+                        throw new TimeoutException($"A node lists {listed} connections, not {expected}.");
                     await Task.Delay(5).ConfigureAwait(false);
                 }
             }

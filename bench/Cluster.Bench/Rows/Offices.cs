@@ -12,26 +12,44 @@ internal static class Offices
 
     private static readonly TimeSpan s_returnLimit = TimeSpan.FromSeconds(60);
 
-    public static Task<Figure> DayAsync(BenchOptions options, TempFolder folder) => RunAsync(
-        "office", options, folder,
-        new Plan(Floor.Mixed(options.Users ?? 2_000), options.Nodes, options.Unread ?? 10, Rate: 100, MovesAround: true));
+    public static Task<Figure> DayAsync(BenchOptions options, TempFolder folder) =>
+        RunAsync(
+            "office",
+            options,
+            folder,
+            new Plan(
+                Floor.Mixed(options.Users ?? 2_000),
+                options.Nodes,
+                options.Unread ?? 10,
+                Rate: 100,
+                MovesAround: true
+            )
+        );
 
     /// <summary>One node, on which everybody looks at the same busy room.</summary>
-    public static Task<Figure> OneRoomAsync(BenchOptions options, TempFolder folder) => RunAsync(
-        "office-room", options, folder,
-        new Plan(Floor.Shared(options.Users ?? 200), Nodes: 1, options.Unread ?? 90, Rate: 10, MovesAround: false));
+    public static Task<Figure> OneRoomAsync(BenchOptions options, TempFolder folder) =>
+        RunAsync(
+            "office-room",
+            options,
+            folder,
+            new Plan(Floor.Shared(options.Users ?? 200), Nodes: 1, options.Unread ?? 90, Rate: 10, MovesAround: false)
+        );
 
     private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, Plan plan)
     {
         var began = Stopwatch.GetTimestamp();
         await using var cluster = new OfficeCluster(options, folder, plan.Nodes);
         await cluster.StartAsync(plan.Floor, plan.Unread).ConfigureAwait(false);
-        Tell(options, $"{plan.Floor.Members.Count} rooms are ready after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
+        Tell(
+            options,
+            $"{plan.Floor.Members.Count} rooms are ready after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
+        );
         var kind = options.Released ? PageKind.Released : PageKind.Present;
         using var day = new Workday(plan.Floor, kind, cluster.Addresses, plan.Rate, plan.MovesAround);
         await day.ArriveAsync().ConfigureAwait(false);
         Tell(options, $"{day.Devices.Count} pages are open after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
-        await WhileWorkingAsync(day, () => Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds))).ConfigureAwait(false);
+        await WhileWorkingAsync(day, () => Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds)))
+            .ConfigureAwait(false);
 
         var figure = await CompareAsync(name, options, cluster, day).ConfigureAwait(false);
         var more = new Dictionary<string, double>(figure.More);
@@ -61,7 +79,12 @@ internal static class Offices
         };
     }
 
-    private static async Task<Figure> CompareAsync(string name, BenchOptions options, OfficeCluster cluster, Workday day)
+    private static async Task<Figure> CompareAsync(
+        string name,
+        BenchOptions options,
+        OfficeCluster cluster,
+        Workday day
+    )
     {
         List<Turn> pages = [];
         List<Turn> listeners = [];
@@ -76,7 +99,9 @@ internal static class Offices
         return new Figure(name, cpu, "us/delivery")
         {
             Yardstick = Window.Median(listeners.Select(turn => turn.Window.CpuUsPerOp)),
-            Ratio = Window.Median(pages.Zip(listeners, (page, listener) => page.Window.CpuUsPerOp / listener.Window.CpuUsPerOp)),
+            Ratio = Window.Median(
+                pages.Zip(listeners, (page, listener) => page.Window.CpuUsPerOp / listener.Window.CpuUsPerOp)
+            ),
             CpuUsPerOp = cpu,
             Steal = pages.Concat(listeners).Average(turn => turn.Window.Steal),
             More = new Dictionary<string, double>
@@ -90,21 +115,32 @@ internal static class Offices
         };
     }
 
-    private static async Task<Turn> MeasureAsync(BenchOptions options, OfficeCluster cluster, Workday day, bool onlyListen)
+    private static async Task<Turn> MeasureAsync(
+        BenchOptions options,
+        OfficeCluster cluster,
+        Workday day,
+        bool onlyListen
+    )
     {
         await day.ListenAsync(onlyListen).ConfigureAwait(false);
         Turn? turn = null;
         await WhileWorkingAsync(day, async () =>
-        {
-            await Task.Delay(s_leadIn).ConfigureAwait(false);
-            var close = cluster.OpenWindow();
-            var before = (day.Delivered, Commands: day.Sum(page => page.Commands), Frames: day.Devices.Sum(device => device.Frames));
-            await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
-            turn = new Turn(
-                close(day.Delivered - before.Delivered),
-                day.Sum(page => page.Commands) - before.Commands,
-                day.Devices.Sum(device => device.Frames) - before.Frames);
-        }).ConfigureAwait(false);
+            {
+                await Task.Delay(s_leadIn).ConfigureAwait(false);
+                var close = cluster.OpenWindow();
+                var before = (
+                    day.Delivered,
+                    Commands: day.Sum(page => page.Commands),
+                    Frames: day.Devices.Sum(device => device.Frames)
+                );
+                await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
+                turn = new Turn(
+                    close(day.Delivered - before.Delivered),
+                    day.Sum(page => page.Commands) - before.Commands,
+                    day.Devices.Sum(device => device.Frames) - before.Frames
+                );
+            })
+            .ConfigureAwait(false);
         return turn!;
     }
 
@@ -116,20 +152,29 @@ internal static class Offices
         var hit = day.Devices.Where(device => device.Node == victim).ToList();
         List<double> waits = [];
         await WhileWorkingAsync(day, async () =>
-        {
-            await Task.Delay(s_leadIn).ConfigureAwait(false);
-            var killed = Stopwatch.GetTimestamp();
-            await cluster.Nodes.KillAsync(victim).ConfigureAwait(false);
-            for (var look = 0; hit.Count(device => !(device.ReturnedAt > killed)) is > 0 and var away; look++)
             {
-                if (look % 10 == 0) Tell(options, $"{away} pages are away after {Stopwatch.GetElapsedTime(killed).TotalSeconds:0.0} s");
-                if (Stopwatch.GetElapsedTime(killed) > s_returnLimit)
-                    throw new TimeoutException($"{away} pages were not back within {s_returnLimit.TotalSeconds} s.");
-                await Task.Delay(100).ConfigureAwait(false);
-            }
+                await Task.Delay(s_leadIn).ConfigureAwait(false);
+                var killed = Stopwatch.GetTimestamp();
+                await cluster.Nodes.KillAsync(victim).ConfigureAwait(false);
+                for (var look = 0; hit.Count(device => !(device.ReturnedAt > killed)) is > 0 and var away; look++)
+                {
+                    if (look % 10 == 0)
+                        Tell(
+                            options,
+                            $"{away} pages are away after {Stopwatch.GetElapsedTime(killed).TotalSeconds:0.0} s"
+                        );
+                    if (Stopwatch.GetElapsedTime(killed) > s_returnLimit)
+                        throw new TimeoutException(
+                            $"{away} pages were not back within {s_returnLimit.TotalSeconds} s."
+                        );
+                    await Task.Delay(100).ConfigureAwait(false);
+                }
 
-            waits.AddRange(hit.Select(device => Stopwatch.GetElapsedTime(killed, device.ReturnedAt!.Value).TotalMilliseconds));
-        }).ConfigureAwait(false);
+                waits.AddRange(
+                    hit.Select(device => Stopwatch.GetElapsedTime(killed, device.ReturnedAt!.Value).TotalMilliseconds)
+                );
+            })
+            .ConfigureAwait(false);
         return waits;
     }
 
@@ -151,7 +196,8 @@ internal static class Offices
 
     private static void Tell(BenchOptions options, string progress)
     {
-        if (!options.Json) Console.Error.WriteLine(progress);
+        if (!options.Json)
+            Console.Error.WriteLine(progress);
     }
 
     private sealed record Plan(Floor Floor, int Nodes, int Unread, int Rate, bool MovesAround);

@@ -21,23 +21,39 @@ internal static class Overloads
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         using var server = options.Postgres ? PostgresServer.Durable() : null;
-        await using var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path, server?.ConnectionString, options.Settings);
+        await using var nodes = new NodeSet(
+            options.Nodes,
+            Servers.Sample,
+            folder.Path,
+            server?.ConnectionString,
+            options.Settings
+        );
         await nodes.StartAllAsync(default).ConfigureAwait(false);
         var all = Enumerable.Range(0, options.Nodes).ToList();
-        using var crowd = await Audience.GatherAsync(Dialect.Ours, all.ConvertAll(i => nodes[i].Clients), Shape.Small).ConfigureAwait(false);
+        using var crowd = await Audience
+            .GatherAsync(Dialect.Ours, all.ConvertAll(i => nodes[i].Clients), Shape.Small)
+            .ConfigureAwait(false);
         await crowd.FloodAsync(options.Callers, options.WarmUpSeconds, []).ConfigureAwait(false);
-        var carried = (await crowd.FloodAsync(options.Callers, Math.Min(5, options.Seconds), []).ConfigureAwait(false)).Window.Rate;
-        var usual = await crowd.PaceAsync(Shape.Small.LightLoad, Math.Min(3, options.Seconds), []).ConfigureAwait(false);
+        var carried = (await crowd.FloodAsync(options.Callers, Math.Min(5, options.Seconds), []).ConfigureAwait(false))
+            .Window
+            .Rate;
+        var usual = await crowd
+            .PaceAsync(Shape.Small.LightLoad, Math.Min(3, options.Seconds), [])
+            .ConfigureAwait(false);
         var incarnations = await nodes.IncarnationsAsync(default).ConfigureAwait(false);
 
         var memory = new List<double> { Megabytes() };
         var began = Stopwatch.GetTimestamp();
         var loading = crowd.PaceAsync(2 * carried, options.Seconds, [], Senders);
-        while (await Task.WhenAny(loading, Task.Delay(500)).ConfigureAwait(false) != loading) memory.Add(Megabytes());
+        while (await Task.WhenAny(loading, Task.Delay(500)).ConfigureAwait(false) != loading)
+            memory.Add(Megabytes());
         var load = await loading.ConfigureAwait(false);
         var drained = Stopwatch.GetElapsedTime(began).TotalSeconds - options.Seconds;
         var looks = 0;
-        while (!IsUsual(await crowd.PaceAsync(Shape.Small.LightLoad, LookSeconds, []).ConfigureAwait(false)) && ++looks < LooksMax) { }
+        while (
+            !IsUsual(await crowd.PaceAsync(Shape.Small.LightLoad, LookSeconds, []).ConfigureAwait(false))
+            && ++looks < LooksMax
+        ) { }
         var recovered = Stopwatch.GetElapsedTime(began).TotalSeconds - options.Seconds - LookSeconds;
 
         return new Figure("overload", 1_000 * recovered, "ms")
@@ -70,7 +86,8 @@ internal static class Overloads
 
         bool IsUsual(Audience.Turn turn)
         {
-            if (!options.Json) Console.Error.WriteLine($"after the load: {Told(turn)}; before: {Told(usual)}");
+            if (!options.Json)
+                Console.Error.WriteLine($"after the load: {Told(turn)}; before: {Told(usual)}");
             return turn.KeptUp && turn.P50Us <= 2 * usual.P50Us && turn.P99Us <= Math.Max(3 * usual.P99Us, 50_000);
         }
 

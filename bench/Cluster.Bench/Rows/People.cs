@@ -19,8 +19,12 @@ internal static class People
     {
         await using var node = await BenchNode.StartAsync("node1", folder.Path, null).ConfigureAwait(false);
         await using var third = await PeerProcess.StartAsync("node3", folder.Path).ConfigureAwait(false);
-        string[] kept = [.. Enumerable.Range(0, Kept).Select(i => PeerProcess.UserOf("node1", i)).Order(StringComparer.Ordinal)];
-        foreach (var user in kept) node.Presence.Hold(user);
+        string[] kept =
+        [
+            .. Enumerable.Range(0, Kept).Select(i => PeerProcess.UserOf("node1", i)).Order(StringComparer.Ordinal),
+        ];
+        foreach (var user in kept)
+            node.Presence.Hold(user);
         var (seconds, wrong) = (new List<double>(), 0);
         for (var run = 0; run < options.Runs; run++)
         {
@@ -31,19 +35,23 @@ internal static class People
             victim.Kill();
             var killed = Stopwatch.GetTimestamp();
             await UntilAsync(online =>
-            {
-                if (kept.Except(online).Any()) wrong++; // Who is there must never seem gone.
-                return online.SequenceEqual(kept);
-            }).ConfigureAwait(false);
+                {
+                    if (kept.Except(online).Any())
+                        wrong++; // Who is there must never seem gone.
+                    return online.SequenceEqual(kept);
+                })
+                .ConfigureAwait(false);
             seconds.Add(Stopwatch.GetElapsedTime(killed).TotalSeconds);
-            if (!options.Json) Console.Error.WriteLine($"{name}: exact after {seconds[^1]:0.00} s");
+            if (!options.Json)
+                Console.Error.WriteLine($"{name}: exact after {seconds[^1]:0.00} s");
 
             async Task UntilAsync(Func<IReadOnlyList<string>, bool> isSo)
             {
                 var since = Stopwatch.GetTimestamp();
                 while (!isSo(await node.Presence.OnlineAsync(all).ConfigureAwait(false)))
                 {
-                    if (Stopwatch.GetElapsedTime(since) > s_limit) throw new TimeoutException($"Presence is not exact after {s_limit.TotalSeconds} s.");
+                    if (Stopwatch.GetElapsedTime(since) > s_limit)
+                        throw new TimeoutException($"Presence is not exact after {s_limit.TotalSeconds} s.");
                     await Task.Delay(20).ConfigureAwait(false);
                 }
             }
@@ -51,7 +59,13 @@ internal static class People
         return new Figure("presence", Window.Median(seconds), "s")
         {
             More = new Dictionary<string, double> { ["max_s"] = seconds.Max(), ["seemed_gone"] = wrong },
-            Config = new Dictionary<string, JsonNode?> { ["nodes"] = 3, ["runs"] = options.Runs, ["lost"] = Lost, ["kept"] = Kept },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["nodes"] = 3,
+                ["runs"] = options.Runs,
+                ["lost"] = Lost,
+                ["kept"] = Kept,
+            },
         };
     }
 
@@ -70,27 +84,49 @@ internal static class People
             await nodes.KillAsync(victim).ConfigureAwait(false);
             while (CountBack() < Clients)
             {
-                if (Stopwatch.GetElapsedTime(killed) > s_limit) throw new TimeoutException($"{CountBack()} of {Clients} clients are back after {s_limit.TotalSeconds} s.");
+                if (Stopwatch.GetElapsedTime(killed) > s_limit)
+                    throw new TimeoutException(
+                        $"{CountBack()} of {Clients} clients are back after {s_limit.TotalSeconds} s."
+                    );
                 await Task.Delay(10).ConfigureAwait(false);
             }
             seconds.Add(back.Max().TotalSeconds);
-            if (!options.Json) Console.Error.WriteLine($"{nodes[victim].Name}: the first is back after {back.Min().TotalSeconds:0.00} s, half of them after {back.Order().ElementAt(Clients / 2).TotalSeconds:0.00} s, all after {seconds[^1]:0.00} s");
-            foreach (var client in clients) await client.DisposeAsync().ConfigureAwait(false);
+            if (!options.Json)
+                Console.Error.WriteLine(
+                    $"{nodes[victim].Name}: the first is back after {back.Min().TotalSeconds:0.00} s, half of them after {back.Order().ElementAt(Clients / 2).TotalSeconds:0.00} s, all after {seconds[^1]:0.00} s"
+                );
+            foreach (var client in clients)
+                await client.DisposeAsync().ConfigureAwait(false);
 
             int CountBack()
             {
-                lock (back) return back.Count;
+                lock (back)
+                    return back.Count;
             }
 
             async Task<ClusterClient> ConnectAsync(int number)
             {
-                var client = new ClusterClient(new ClusterClientOptions { Hosts = [.. Enumerable.Range(0, options.Nodes).Select(n => nodes[(victim + n) % options.Nodes].Clients)], User = string.Create(CultureInfo.InvariantCulture, $"user{number}") });
+                var client = new ClusterClient(
+                    new ClusterClientOptions
+                    {
+                        Hosts =
+                        [
+                            .. Enumerable
+                                .Range(0, options.Nodes)
+                                .Select(n => nodes[(victim + n) % options.Nodes].Clients),
+                        ],
+                        User = string.Create(CultureInfo.InvariantCulture, $"user{number}"),
+                    }
+                );
                 await client.ConnectAsync().ConfigureAwait(false);
                 client.ConnectionChanged += change =>
                 {
-                    if (change is ConnectionChange.AttemptFailed failed && failed.Host != nodes[victim].Clients) Interlocked.Increment(ref refused);
-                    if (change is not ConnectionChange.Connected) return;
-                    lock (back) back.Add(Stopwatch.GetElapsedTime(killed));
+                    if (change is ConnectionChange.AttemptFailed failed && failed.Host != nodes[victim].Clients)
+                        Interlocked.Increment(ref refused);
+                    if (change is not ConnectionChange.Connected)
+                        return;
+                    lock (back)
+                        back.Add(Stopwatch.GetElapsedTime(killed));
                 };
                 return client;
             }
@@ -98,7 +134,12 @@ internal static class People
         return new Figure("return", Window.Median(seconds), "s")
         {
             More = new Dictionary<string, double> { ["max_s"] = seconds.Max(), ["refused"] = refused },
-            Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["runs"] = options.Runs, ["clients"] = Clients },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["nodes"] = options.Nodes,
+                ["runs"] = options.Runs,
+                ["clients"] = Clients,
+            },
         };
     }
 }

@@ -14,49 +14,96 @@ internal static class Persist
     private const int TextCharacters = 60;
     private const int RowsPerCommit = 100;
 
-    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) => RunAsync("persist-sqlite", options, folder, null, peers: 0);
+    public static Task<Figure> SqliteAsync(BenchOptions options, TempFolder folder) =>
+        RunAsync("persist-sqlite", options, folder, null, peers: 0);
 
     /// <summary>Three nodes write the file; the rooms are spread over them, and all are called through one.</summary>
-    public static Task<Figure> SharedAsync(BenchOptions options, TempFolder folder) => RunAsync("persist-shared", options, folder, null, peers: 2);
+    public static Task<Figure> SharedAsync(BenchOptions options, TempFolder folder) =>
+        RunAsync("persist-shared", options, folder, null, peers: 2);
 
     public static async Task<Figure> PostgresAsync(BenchOptions options, TempFolder folder)
     {
         using var server = PostgresServer.Durable();
-        return await RunAsync("persist-postgres", options, folder, server.ConnectionString, peers: 0).ConfigureAwait(false);
+        return await RunAsync("persist-postgres", options, folder, server.ConnectionString, peers: 0)
+            .ConfigureAwait(false);
     }
 
-    private static async Task<Figure> RunAsync(string name, BenchOptions options, TempFolder folder, string? postgres, int peers)
+    private static async Task<Figure> RunAsync(
+        string name,
+        BenchOptions options,
+        TempFolder folder,
+        string? postgres,
+        int peers
+    )
     {
-        await using var node = await BenchNode.StartAsync("node1", folder.Path, postgres, options.Settings).ConfigureAwait(false);
+        await using var node = await BenchNode
+            .StartAsync("node1", folder.Path, postgres, options.Settings)
+            .ConfigureAwait(false);
         var others = new List<PeerProcess>();
         try
         {
             for (var i = 0; i < peers; i++)
-                others.Add(await PeerProcess.StartAsync(string.Create(CultureInfo.InvariantCulture, $"node{i + 2}"), folder.Path, settings: options.Settings).ConfigureAwait(false));
+                others.Add(
+                    await PeerProcess
+                        .StartAsync(
+                            string.Create(CultureInfo.InvariantCulture, $"node{i + 2}"),
+                            folder.Path,
+                            settings: options.Settings
+                        )
+                        .ConfigureAwait(false)
+                );
             using var raw = new RawJournal(
-                postgres is null ? new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, "raw.db")}", "") : new StoreAddress(true, postgres, "raw"), options.Rooms, new byte[TextCharacters + 50]);
-            return await MeasureAsync(name, options, node.Rooms, [.. others.Select(o => o.Id)], raw).ConfigureAwait(false);
+                postgres is null
+                    ? new StoreAddress(false, $"Data Source={Path.Combine(folder.Path, "raw.db")}", "")
+                    : new StoreAddress(true, postgres, "raw"),
+                options.Rooms,
+                new byte[TextCharacters + 50]
+            );
+            return await MeasureAsync(name, options, node.Rooms, [.. others.Select(o => o.Id)], raw)
+                .ConfigureAwait(false);
         }
         finally
         {
-            foreach (var other in others) await other.DisposeAsync().ConfigureAwait(false);
+            foreach (var other in others)
+                await other.DisposeAsync().ConfigureAwait(false);
         }
     }
 
-    private static async Task<Figure> MeasureAsync(string name, BenchOptions options, IChatRooms rooms, int[] others, RawJournal raw)
+    private static async Task<Figure> MeasureAsync(
+        string name,
+        BenchOptions options,
+        IChatRooms rooms,
+        int[] others,
+        RawJournal raw
+    )
     {
         var names = Enumerable.Range(0, options.Rooms).Select(i => $"room-{i}").ToArray();
         var started = Stopwatch.GetTimestamp();
         await Task.WhenAll(names.Select(room => JoinAsync(rooms, room))).ConfigureAwait(false);
-        if (!options.Json) Console.Error.WriteLine($"All rooms were opened at once in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
+        if (!options.Json)
+            Console.Error.WriteLine(
+                $"All rooms were opened at once in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"
+            );
         var text = new string('x', TextCharacters);
-        var (windows, yardsticks, p50, p99) = (new List<Window>(), new List<Window>(), new List<double>(), new List<double>());
+        var (windows, yardsticks, p50, p99) = (
+            new List<Window>(),
+            new List<Window>(),
+            new List<double>(),
+            new List<double>()
+        );
         for (var run = -1; run < options.Runs; run++)
         {
-            var (window, ours) = await Callers.RunAsync(options.Callers, options.Seconds, timed: true, others, SayAsync).ConfigureAwait(false);
-            if (!options.Json) Console.Error.WriteLine($"{window.Rate:0}/s, {ours.Percentile(0.5) / 1000:0.0} ms, p99 {ours.Percentile(0.99) / 1000:0.0} ms, {window.CpuUsPerOp:0} us of CPU, slowest caller {ours.SlowestShare:0.00}");
-            var theirs = await Task.Run(() => raw.Run(RowsPerCommit, Math.Min(2, options.Seconds))).ConfigureAwait(false);
-            if (run < 0) continue; // Warms up.
+            var (window, ours) = await Callers
+                .RunAsync(options.Callers, options.Seconds, timed: true, others, SayAsync)
+                .ConfigureAwait(false);
+            if (!options.Json)
+                Console.Error.WriteLine(
+                    $"{window.Rate:0}/s, {ours.Percentile(0.5) / 1000:0.0} ms, p99 {ours.Percentile(0.99) / 1000:0.0} ms, {window.CpuUsPerOp:0} us of CPU, slowest caller {ours.SlowestShare:0.00}"
+                );
+            var theirs = await Task.Run(() => raw.Run(RowsPerCommit, Math.Min(2, options.Seconds)))
+                .ConfigureAwait(false);
+            if (run < 0)
+                continue; // Warms up.
             windows.Add(window);
             yardsticks.Add(theirs);
             p50.Add(ours.Percentile(0.5));
@@ -80,8 +127,12 @@ internal static class Persist
 
         async ValueTask<int> SayAsync(int caller, long done)
         {
-            var reply = await rooms.SayAsync(names[(int)((caller + (done * 7)) % names.Length)], "ann", text).ConfigureAwait(false);
-            return reply.Refusal == RoomRefusal.None ? 1 : throw new InvalidOperationException($"Refused: {reply.Refusal}.");
+            var reply = await rooms
+                .SayAsync(names[(int)((caller + (done * 7)) % names.Length)], "ann", text)
+                .ConfigureAwait(false);
+            return reply.Refusal == RoomRefusal.None
+                ? 1
+                : throw new InvalidOperationException($"Refused: {reply.Refusal}.");
         }
     }
 

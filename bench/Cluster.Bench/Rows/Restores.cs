@@ -20,13 +20,22 @@ internal static class Restores
             for (var room = 0; room < options.Rooms; room++)
             {
                 await node.Rooms.JoinAsync($"room{room}", "ann").ConfigureAwait(false);
-                await Parallel.ForAsync(0, MessagesOfEach, new ParallelOptions { MaxDegreeOfParallelism = 200 }, async (_, _) =>
-                    await node.Rooms.SayAsync($"room{room}", "ann", Random.Shared.GetHexString(60)).ConfigureAwait(false)).ConfigureAwait(false);
+                await Parallel
+                    .ForAsync(0, MessagesOfEach, new ParallelOptions { MaxDegreeOfParallelism = 200 }, async (_, _) =>
+                        await node
+                            .Rooms.SayAsync($"room{room}", "ann", Random.Shared.GetHexString(60))
+                            .ConfigureAwait(false)
+                    )
+                    .ConfigureAwait(false);
             }
         }
         using var server = PostgresServer.Durable();
         server.Execute("CREATE DATABASE second");
-        var (from, seconds, events) = (new StoreOptions { Sqlite = Path.Combine(folder.Path, "cluster.db") }, new Dictionary<string, double>(), 0L);
+        var (from, seconds, events) = (
+            new StoreOptions { Sqlite = Path.Combine(folder.Path, "cluster.db") },
+            new Dictionary<string, double>(),
+            0L
+        );
         (string, StoreOptions)[] ways =
         [
             ("sqlite_s", new() { Sqlite = Path.Combine(folder.Path, "second.db") }),
@@ -36,11 +45,20 @@ internal static class Restores
         foreach (var (way, to) in ways)
         {
             var backup = await new NewBackup(StoreLocation.Of(from), new BackupShelf(folder.Path))
-                .MakeAsync(DateTimeOffset.UtcNow, default).ConfigureAwait(false);
+                .MakeAsync(DateTimeOffset.UtcNow, default)
+                .ConfigureAwait(false);
             var started = Stopwatch.GetTimestamp();
             await new Restore(backup, StoreLocation.Of(to), ClusterSchema.All).RunAsync(default).ConfigureAwait(false);
-            (seconds[way], from, events) = (Stopwatch.GetElapsedTime(started).TotalSeconds, to, backup.Manifest.Rows[JournalSchema.Journal]);
+            (seconds[way], from, events) = (
+                Stopwatch.GetElapsedTime(started).TotalSeconds,
+                to,
+                backup.Manifest.Rows[JournalSchema.Journal]
+            );
         }
-        return new Figure("restore", seconds.Values.Max(), "s") { More = seconds, Config = new Dictionary<string, JsonNode?> { ["events"] = events } };
+        return new Figure("restore", seconds.Values.Max(), "s")
+        {
+            More = seconds,
+            Config = new Dictionary<string, JsonNode?> { ["events"] = events },
+        };
     }
 }

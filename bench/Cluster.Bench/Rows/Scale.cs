@@ -23,15 +23,28 @@ internal static class Scale
         var idle = Window.Open(processes);
         await Task.Delay(TimeSpan.FromSeconds(options.Seconds)).ConfigureAwait(false);
         var window = idle(options.Nodes);
-        return new Figure("nodes", window.CpuSeconds / window.Seconds / options.Nodes * 100, "% of a core, a node that idles")
+        return new Figure(
+            "nodes",
+            window.CpuSeconds / window.Seconds / options.Nodes * 100,
+            "% of a core, a node that idles"
+        )
         {
             Steal = window.Steal,
             More = new Dictionary<string, double>
             {
                 ["memory_mb"] = processes.Average(Megabytes),
                 ["ready_s"] = ready / options.Nodes,
-                ["store_connections"] = (Convert.ToDouble(server.Execute("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'"), CultureInfo.InvariantCulture) - 1) / options.Nodes,
-                ["store_transactions"] = await TransactionsAsync(server, options.Seconds).ConfigureAwait(false) / options.Nodes,
+                ["store_connections"] =
+                    (
+                        Convert.ToDouble(
+                            server.Execute(
+                                "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'"
+                            ),
+                            CultureInfo.InvariantCulture
+                        ) - 1
+                    ) / options.Nodes,
+                ["store_transactions"] =
+                    await TransactionsAsync(server, options.Seconds).ConfigureAwait(false) / options.Nodes,
             },
             Config = new Dictionary<string, JsonNode?> { ["nodes"] = options.Nodes, ["store"] = "postgres" },
         };
@@ -50,6 +63,10 @@ internal static class Scale
         await Task.Delay(TimeSpan.FromSeconds(seconds)).ConfigureAwait(false);
         return (Committed() - before) / seconds;
 
-        double Committed() => Convert.ToDouble(server.Execute("SELECT xact_commit FROM pg_stat_database WHERE datname = 'postgres'"), CultureInfo.InvariantCulture);
+        double Committed() =>
+            Convert.ToDouble(
+                server.Execute("SELECT xact_commit FROM pg_stat_database WHERE datname = 'postgres'"),
+                CultureInfo.InvariantCulture
+            );
     }
 }

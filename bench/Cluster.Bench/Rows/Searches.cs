@@ -16,20 +16,38 @@ internal static class Searches
     public static async Task<Figure> RunAsync(BenchOptions options, TempFolder folder)
     {
         var (messages, random) = (options.Messages ?? 1_000_000, new Random(25));
-        var latin = Words(() => string.Concat(Enumerable.Range(0, random.Next(1, 5)).Select(_ => $"{Pick("tttnnssrrhldcmfpgwbvk")}{Pick("eeeaaooiiuy")}{Pick("    nrst")}".Trim())));
+        var latin = Words(() =>
+            string.Concat(
+                Enumerable
+                    .Range(0, random.Next(1, 5))
+                    .Select(_ => $"{Pick("tttnnssrrhldcmfpgwbvk")}{Pick("eeeaaooiiuy")}{Pick("    nrst")}".Trim())
+            )
+        );
         var japanese = Words(() => $"{(char)('一' + Zipf(2_000))}{(char)('一' + Zipf(2_000))}");
         using var server = options.Postgres ? PostgresServer.Durable() : null;
         var store = await History.PrepareAsync(folder, server?.ConnectionString).ConfigureAwait(false);
-        await History.WriteAsync(store, messages, room => room % 10 == 0 ? "ann" : "bob", _ => new SaidEvent("bob", Text())).ConfigureAwait(false);
+        await History
+            .WriteAsync(store, messages, room => room % 10 == 0 ? "ann" : "bob", _ => new SaidEvent("bob", Text()))
+            .ConfigureAwait(false);
 
-        await using var node = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString).ConfigureAwait(false);
+        await using var node = await BenchNode
+            .StartAsync("bench", folder.Path, server?.ConnectionString)
+            .ConfigureAwait(false);
         var (tables, reader, indexing) = (new IndexTables(store), new StoreReader(store), Stopwatch.StartNew());
-        while (((await tables.LiveAsync(reader).ConfigureAwait(false)).LastOrDefault()?.Last ?? 0) < messages - new IndexSizes().Small)
+        while (
+            ((await tables.LiveAsync(reader).ConfigureAwait(false)).LastOrDefault()?.Last ?? 0)
+            < messages - new IndexSizes().Small
+        )
             await Task.Delay(200).ConfigureAwait(false);
         var more = new Dictionary<string, double>
         {
             ["indexing_s"] = indexing.Elapsed.TotalSeconds,
-            ["index_bytes_per_message"] = (await reader.ReadAsync(new($"SELECT sum(length(data)) FROM {tables.Parts}"), row => row.GetInt64(0)).ConfigureAwait(false))[0] / (double)messages,
+            ["index_bytes_per_message"] =
+                (
+                    await reader
+                        .ReadAsync(new($"SELECT sum(length(data)) FROM {tables.Parts}"), row => row.GetInt64(0))
+                        .ConfigureAwait(false)
+                )[0] / (double)messages,
         };
 
         var kinds = new Dictionary<string, Func<string>>
@@ -40,7 +58,8 @@ internal static class Searches
             ["japanese"] = () => japanese[Zipf(Vocabulary)],
         };
         var all = new List<Latencies>();
-        foreach (var text in kinds.Values) await MeasureAsync(text).ConfigureAwait(false); // Warms up.
+        foreach (var text in kinds.Values)
+            await MeasureAsync(text).ConfigureAwait(false); // Warms up.
         foreach (var (kind, text) in kinds)
         {
             all.Add(await MeasureAsync(text).ConfigureAwait(false));
@@ -49,14 +68,19 @@ internal static class Searches
 
         await node.Rooms.SayAsync(History.RoomOf(0), "ann", "a new xylophone").ConfigureAwait(false);
         var said = Stopwatch.StartNew();
-        while ((await node.Rooms.SearchAsync("ann", "xylophone").ConfigureAwait(false)).Count == 0) await Task.Delay(10).ConfigureAwait(false);
+        while ((await node.Rooms.SearchAsync("ann", "xylophone").ConfigureAwait(false)).Count == 0)
+            await Task.Delay(10).ConfigureAwait(false);
         more["new_message_found_ms"] = said.Elapsed.TotalMilliseconds;
         return new Figure("search", Latencies.Percentile(all, 0.95) / 1_000, "ms, p95")
         {
             P50Us = Latencies.Percentile(all, 0.5),
             P99Us = Latencies.Percentile(all, 0.99),
             More = more,
-            Config = new Dictionary<string, JsonNode?> { ["messages"] = messages, ["store"] = server is null ? "sqlite" : "postgres" },
+            Config = new Dictionary<string, JsonNode?>
+            {
+                ["messages"] = messages,
+                ["store"] = server is null ? "sqlite" : "postgres",
+            },
         };
 
         // A rank from 0, each with a chance of about 1 / rank.
@@ -64,9 +88,14 @@ internal static class Searches
 
         char Pick(string letters) => letters[random.Next(letters.Length)];
 
-        string Text() => random.Next(10) == 0
-            ? string.Concat(Enumerable.Range(0, random.Next(3, 12)).Select(_ => $"{japanese[Zipf(Vocabulary)]}{Pick("のはがをにでと")}"))
-            : string.Join(' ', Enumerable.Range(0, random.Next(3, 15)).Select(_ => latin[Zipf(Vocabulary)]));
+        string Text() =>
+            random.Next(10) == 0
+                ? string.Concat(
+                    Enumerable
+                        .Range(0, random.Next(3, 12))
+                        .Select(_ => $"{japanese[Zipf(Vocabulary)]}{Pick("のはがをにでと")}")
+                )
+                : string.Join(' ', Enumerable.Range(0, random.Next(3, 15)).Select(_ => latin[Zipf(Vocabulary)]));
 
         // Until it has 20 messages or has searched all, which may take several pages.
         async Task<Latencies> MeasureAsync(Func<string> text)
@@ -78,10 +107,10 @@ internal static class Searches
                 do
                 {
                     var page = await node.Rooms.FindMessagesAsync("ann", query).ConfigureAwait(false);
-                    if (page.IsPartial) throw new InvalidOperationException("The search did without the index.");
+                    if (page.IsPartial)
+                        throw new InvalidOperationException("The search did without the index.");
                     query = query with { Before = page.Before, Limit = query.Limit - page.Messages.Count };
-                }
-                while (query is { Before: > 0, Limit: > 0 });
+                } while (query is { Before: > 0, Limit: > 0 });
                 times.Add(Stopwatch.GetTimestamp() - began);
             }
 
@@ -92,7 +121,8 @@ internal static class Searches
     private static string[] Words(Func<string> next)
     {
         var words = new HashSet<string>();
-        while (words.Count < Vocabulary) words.Add(next());
+        while (words.Count < Vocabulary)
+            words.Add(next());
         return [.. words];
     }
 }

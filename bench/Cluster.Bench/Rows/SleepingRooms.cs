@@ -19,8 +19,18 @@ internal static class SleepingRooms
 
     private static readonly (string Table, string Id, string Others, string Order)[] s_tables =
     [
-        ("ac_journal", "persistence_id", "sequence_number, deleted, created, identifier, manifest, message", "sequence_number"),
-        ("ac_snapshot", "persistence_id", "sequence_number, created, serializer_id, manifest, snapshot", "sequence_number"),
+        (
+            "ac_journal",
+            "persistence_id",
+            "sequence_number, deleted, created, identifier, manifest, message",
+            "sequence_number"
+        ),
+        (
+            "ac_snapshot",
+            "persistence_id",
+            "sequence_number, created, serializer_id, manifest, snapshot",
+            "sequence_number"
+        ),
         ("ac_member", "room", "user_name, since, role, read_to", "since"),
     ];
 
@@ -29,24 +39,33 @@ internal static class SleepingRooms
         using var server = options.Postgres ? PostgresServer.Durable() : null;
         var each = (options.Messages ?? 0) / options.Rooms;
         StoreAddress store;
-        await using (var first = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString, NoIndex).ConfigureAwait(false))
+        await using (
+            var first = await BenchNode
+                .StartAsync("bench", folder.Path, server?.ConnectionString, NoIndex)
+                .ConfigureAwait(false)
+        )
         {
             await first.Rooms.JoinAsync(Name(0), "ann").ConfigureAwait(false);
-            for (var i = 0; i < each; i++) await first.Rooms.SayAsync(Name(0), "ann", new string('x', 60)).ConfigureAwait(false);
+            for (var i = 0; i < each; i++)
+                await first.Rooms.SayAsync(Name(0), "ann", new string('x', 60)).ConfigureAwait(false);
             store = first.Store;
         }
         await CopyRoomAsync(store, options.Rooms - 1).ConfigureAwait(false);
 
         var started = Stopwatch.GetTimestamp();
-        await using var node = await BenchNode.StartAsync("bench", folder.Path, server?.ConnectionString, NoIndex).ConfigureAwait(false);
+        await using var node = await BenchNode
+            .StartAsync("bench", folder.Path, server?.ConnectionString, NoIndex)
+            .ConfigureAwait(false);
         var ready = Stopwatch.GetElapsedTime(started).TotalSeconds;
         var (woken, callers) = (Math.Clamp(options.Rooms / 10, 1, WokenMax), Math.Min(64, options.Callers));
         var (waking, before) = (new Latencies(), GC.GetTotalMemory(forceFullCollection: true));
         var cold = await WakeAsync(0).ConfigureAwait(false);
         var kilobytes = (GC.GetTotalMemory(forceFullCollection: true) - before) / 1000.0 / woken;
         var warm = options.Rooms > 1 ? await WakeAsync(1).ConfigureAwait(false) : cold;
-        var say = await MedianMsAsync(i => node.Rooms.SayAsync(Spread(i % woken, 0), "ann", "Still here")).ConfigureAwait(false);
-        for (var i = 0; i < Math.Min(OwnRooms, woken); i++) await node.Rooms.JoinAsync(Spread(i, 0), "bob").ConfigureAwait(false);
+        var say = await MedianMsAsync(i => node.Rooms.SayAsync(Spread(i % woken, 0), "ann", "Still here"))
+            .ConfigureAwait(false);
+        for (var i = 0; i < Math.Min(OwnRooms, woken); i++)
+            await node.Rooms.JoinAsync(Spread(i, 0), "bob").ConfigureAwait(false);
         var own = await MedianMsAsync(_ => node.Rooms.RoomsOfAsync("bob")).ConfigureAwait(false);
         return new Figure("rooms", cold, "rooms woken/s")
         {
@@ -59,9 +78,12 @@ internal static class SleepingRooms
                 ["ready_s"] = ready,
                 ["say_ms"] = say,
                 ["own_rooms_ms"] = own,
-                ["database_mb"] = Convert.ToDouble(
-                    server?.Execute("SELECT pg_database_size(current_database())") ?? new FileInfo(Path.Combine(folder.Path, "cluster.db")).Length,
-                    CultureInfo.InvariantCulture) / 1e6,
+                ["database_mb"] =
+                    Convert.ToDouble(
+                        server?.Execute("SELECT pg_database_size(current_database())")
+                            ?? new FileInfo(Path.Combine(folder.Path, "cluster.db")).Length,
+                        CultureInfo.InvariantCulture
+                    ) / 1e6,
             },
             Config = new Dictionary<string, JsonNode?>
             {
@@ -78,13 +100,19 @@ internal static class SleepingRooms
         async Task<double> WakeAsync(int round)
         {
             var began = Stopwatch.GetTimestamp();
-            await Parallel.ForAsync(0, woken, new ParallelOptions { MaxDegreeOfParallelism = callers }, async (i, cancel) =>
-            {
-                var asked = Stopwatch.GetTimestamp();
-                var said = await node.Rooms.SayAsync(Spread(i, round), "ann", "Is anybody here?", cancel: cancel).ConfigureAwait(false);
-                if (said.Seq != each + 2) throw new InvalidOperationException($"A room answers {said}.");
-                lock (waking) waking.Add(Stopwatch.GetTimestamp() - asked);
-            }).ConfigureAwait(false);
+            await Parallel
+                .ForAsync(0, woken, new ParallelOptions { MaxDegreeOfParallelism = callers }, async (i, cancel) =>
+                {
+                    var asked = Stopwatch.GetTimestamp();
+                    var said = await node
+                        .Rooms.SayAsync(Spread(i, round), "ann", "Is anybody here?", cancel: cancel)
+                        .ConfigureAwait(false);
+                    if (said.Seq != each + 2)
+                        throw new InvalidOperationException($"A room answers {said}.");
+                    lock (waking)
+                        waking.Add(Stopwatch.GetTimestamp() - asked);
+                })
+                .ConfigureAwait(false);
             return woken / Stopwatch.GetElapsedTime(began).TotalSeconds;
         }
     }
@@ -93,17 +121,28 @@ internal static class SleepingRooms
     public static async Task CopyRoomAsync(StoreAddress store, int copies)
     {
         using var whole = await WholeStore.OpenAsync(store, writes: true).ConfigureAwait(false);
-        if (!store.IsPostgres) await whole.Db.RunAsync("PRAGMA cache_size = -2000000").ConfigureAwait(false);
+        if (!store.IsPostgres)
+            await whole.Db.RunAsync("PRAGMA cache_size = -2000000").ConfigureAwait(false);
         foreach (var (table, id, others, order) in s_tables)
         {
-            await whole.Db.RunAsync($"""
-                WITH RECURSIVE copy(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copy WHERE n < {copies})
-                INSERT INTO {store.Table(table)}({id}, {others})
-                SELECT 'room/room' || n, {others} FROM (SELECT * FROM {store.Table(table)} WHERE {id} = 'room/room0' ORDER BY {order}) one CROSS JOIN copy
-                """).ConfigureAwait(false);
+            await whole
+                .Db.RunAsync(
+                    $"""
+                    WITH RECURSIVE copy(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM copy WHERE n < {copies})
+                    INSERT INTO {store.Table(table)}({id}, {others})
+                    SELECT 'room/room' || n, {others} FROM (SELECT * FROM {store.Table(
+                        table
+                    )} WHERE {id} = 'room/room0' ORDER BY {order}) one CROSS JOIN copy
+                    """
+                )
+                .ConfigureAwait(false);
         }
         // What the database would have done long ago.
-        foreach (var sql in store.IsPostgres ? ["VACUUM ANALYZE", "CHECKPOINT"] : (string[])["PRAGMA wal_checkpoint(TRUNCATE)"])
+        foreach (
+            var sql in store.IsPostgres
+                ? ["VACUUM ANALYZE", "CHECKPOINT"]
+                : (string[])["PRAGMA wal_checkpoint(TRUNCATE)"]
+        )
             await whole.Db.RunAsync(sql).ConfigureAwait(false);
     }
 

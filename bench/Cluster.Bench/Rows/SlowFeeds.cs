@@ -21,7 +21,8 @@ internal static class SlowFeeds
     {
         await using var node = await BenchNode.StartAsync("node1", folder.Path, null, Wanted).ConfigureAwait(false);
         var others = Enumerable.Range(0, OtherRooms).Select(i => $"room-{i}").ToArray();
-        await Task.WhenAll(others.Append(SlowRoom).Select(room => Persist.JoinAsync(node.Rooms, room))).ConfigureAwait(false);
+        await Task.WhenAll(others.Append(SlowRoom).Select(room => Persist.JoinAsync(node.Rooms, room)))
+            .ConfigureAwait(false);
         await UntilAsync(() => Handler.Count == OtherRooms).ConfigureAwait(false);
 
         var delays = Handler.Delays = new Latencies();
@@ -52,14 +53,16 @@ internal static class SlowFeeds
         async Task SayAsync(string room)
         {
             var reply = await node.Rooms.SayAsync(room, "ann", "hello").ConfigureAwait(false);
-            if (reply.Refusal != RoomRefusal.None) throw new InvalidOperationException($"Refused: {reply.Refusal}.");
+            if (reply.Refusal != RoomRefusal.None)
+                throw new InvalidOperationException($"Refused: {reply.Refusal}.");
         }
     }
 
     private static async Task UntilAsync(Func<bool> isSo)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!isSo()) await Task.Delay(2, limit.Token).ConfigureAwait(false);
+        while (!isSo())
+            await Task.Delay(2, limit.Token).ConfigureAwait(false);
     }
 
     /// <summary>Counts the events of the other rooms. A delay runs from when the room accepted the message.</summary>
@@ -76,14 +79,17 @@ internal static class SlowFeeds
         public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel)
         {
             if (feedEvent.Room == SlowRoom)
-                return feedEvent.Entry.Kind == RoomEntryKind.Said ? Task.Delay(TimeSpan.FromSeconds(SlowSeconds), cancel) : Task.CompletedTask;
+                return feedEvent.Entry.Kind == RoomEntryKind.Said
+                    ? Task.Delay(TimeSpan.FromSeconds(SlowSeconds), cancel)
+                    : Task.CompletedTask;
             if (Delays is { } delays)
             {
                 var delay = DateTimeOffset.UtcNow - feedEvent.Entry.At;
                 lock (delays)
                 {
                     delays.Add((long)(delay.TotalSeconds * Stopwatch.Frequency));
-                    if (delay > Longest) Longest = delay;
+                    if (delay > Longest)
+                        Longest = delay;
                 }
             }
             Interlocked.Increment(ref s_count);

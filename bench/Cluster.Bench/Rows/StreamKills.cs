@@ -18,7 +18,10 @@ internal static class StreamKills
     {
         await using var nodes = new NodeSet(3, Servers.Sample, folder.Path);
         await nodes.StartAllAsync(default).ConfigureAwait(false);
-        var readers = await Task.WhenAll(Enumerable.Range(0, nodes.Count).Select(first => Reader.JoinAsync(nodes, first))).ConfigureAwait(false);
+        var readers = await Task.WhenAll(
+                Enumerable.Range(0, nodes.Count).Select(first => Reader.JoinAsync(nodes, first))
+            )
+            .ConfigureAwait(false);
         using var writer = new Writer(nodes);
         await writer.SendAsync(HttpMethod.Put, "members/me", "{}").ConfigureAwait(false);
         await writer.SendAsync(HttpMethod.Post, "messages", """{"streamed":true}""").ConfigureAwait(false);
@@ -35,10 +38,15 @@ internal static class StreamKills
         }
 
         await killing.ConfigureAwait(false);
-        foreach (var reader in readers) await reader.ExpectAsync(text.ToString()).ConfigureAwait(false);
+        foreach (var reader in readers)
+            await reader.ExpectAsync(text.ToString()).ConfigureAwait(false);
         return new Figure("stream-kill", readers.Max(reader => reader.LongestPause.TotalMilliseconds), "ms")
         {
-            More = new Dictionary<string, double> { ["characters"] = text.Length, ["identical_readers"] = readers.Length },
+            More = new Dictionary<string, double>
+            {
+                ["characters"] = text.Length,
+                ["identical_readers"] = readers.Length,
+            },
         };
     }
 
@@ -63,14 +71,20 @@ internal static class StreamKills
             using var limit = new CancellationTokenSource(s_patience);
             for (; ; _node = (_node + 1) % nodes.Count, await Task.Delay(50, limit.Token).ConfigureAwait(false))
             {
-                using var request = new HttpRequestMessage(method, new Uri(nodes[_node].Clients, $"/api/chat/rooms/{Room}/{path}?user=bot"));
+                using var request = new HttpRequestMessage(
+                    method,
+                    new Uri(nodes[_node].Clients, $"/api/chat/rooms/{Room}/{path}?user=bot")
+                );
                 request.Content = new StringContent(body, Encoding.UTF8, "application/json");
                 try
                 {
                     using var response = await _http.SendAsync(request, limit.Token).ConfigureAwait(false);
-                    if (response.IsSuccessStatusCode) return;
+                    if (response.IsSuccessStatusCode)
+                        return;
                     if ((int)response.StatusCode != 503)
-                        throw new InvalidOperationException(await response.Content.ReadAsStringAsync(limit.Token).ConfigureAwait(false));
+                        throw new InvalidOperationException(
+                            await response.Content.ReadAsStringAsync(limit.Token).ConfigureAwait(false)
+                        );
                 }
                 catch (HttpRequestException)
                 {
@@ -98,7 +112,8 @@ internal static class StreamKills
             client.MessageGrew += reader.Take;
             client.ItemsReceived += received =>
             {
-                if (received.Items[^1] is { Kind: RoomItemKind.Edited } end) reader._end.TrySetResult(end);
+                if (received.Items[^1] is { Kind: RoomItemKind.Edited } end)
+                    reader._end.TrySetResult(end);
             };
             await client.ConnectAsync().ConfigureAwait(false);
             await client.JoinAsync(Room).ConfigureAwait(false);
@@ -109,13 +124,18 @@ internal static class StreamKills
         {
             var end = await _end.Task.WaitAsync(s_patience).ConfigureAwait(false);
             await client.DisposeAsync().ConfigureAwait(false);
-            if (end.Stream != StreamState.Complete || end.Text != text || !text.StartsWith(_soFar, StringComparison.Ordinal))
+            if (
+                end.Stream != StreamState.Complete
+                || end.Text != text
+                || !text.StartsWith(_soFar, StringComparison.Ordinal)
+            )
                 throw new InvalidOperationException($"{client.User} ended as {end.Stream} with: {end.Text}");
         }
 
         private void Take(MessageGrowth growth)
         {
-            if (_grewAt > 0 && Stopwatch.GetElapsedTime(_grewAt) > LongestPause) LongestPause = Stopwatch.GetElapsedTime(_grewAt);
+            if (_grewAt > 0 && Stopwatch.GetElapsedTime(_grewAt) > LongestPause)
+                LongestPause = Stopwatch.GetElapsedTime(_grewAt);
             _soFar = growth.Text;
             _grewAt = Stopwatch.GetTimestamp();
         }

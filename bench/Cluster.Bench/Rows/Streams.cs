@@ -19,7 +19,10 @@ internal static class Streams
         await using var writer = await ServingNode.StartAsync("node1", folder.Path).ConfigureAwait(false);
         await using var reader = await ServingNode.StartAsync("node2", folder.Path).ConfigureAwait(false);
         int[] lengths = options.Seconds < 3 ? [Pieces, 16, 160] : [Pieces, 160, 1_600];
-        var bytes = await Task.WhenAll(lengths.Select((pieces, i) => BytesAsync(writer, reader, $"answers-{i}", pieces))).ConfigureAwait(false);
+        var bytes = await Task.WhenAll(
+                lengths.Select((pieces, i) => BytesAsync(writer, reader, $"answers-{i}", pieces))
+            )
+            .ConfigureAwait(false);
         return new Figure("stream", bytes[0], "bytes")
         {
             Yardstick = Pieces * PieceCharacters,
@@ -42,7 +45,10 @@ internal static class Streams
         {
             P50Us = Latencies.Percentile(apart, 0.5),
             P99Us = Latencies.Percentile(apart, 0.99),
-            More = new Dictionary<string, double> { ["one_room_p99_ms"] = Latencies.Percentile(together, 0.99) / 1_000 },
+            More = new Dictionary<string, double>
+            {
+                ["one_room_p99_ms"] = Latencies.Percentile(together, 0.99) / 1_000,
+            },
             Config = new Dictionary<string, JsonNode?> { ["answers"] = answers },
         };
     }
@@ -55,8 +61,9 @@ internal static class Streams
         {
             var due = began + (i * Stopwatch.Frequency / PiecesPerSecond);
             var early = Stopwatch.GetElapsedTime(Stopwatch.GetTimestamp(), due);
-            if (early > TimeSpan.Zero) await Task.Delay(early).ConfigureAwait(false);
-            yield return FormattableString.Invariant($"{due,PieceCharacters}");
+            if (early > TimeSpan.Zero)
+                await Task.Delay(early).ConfigureAwait(false);
+            yield return FormattableString.Invariant($"{due, PieceCharacters}");
         }
     }
 
@@ -72,7 +79,9 @@ internal static class Streams
         await writer.Rooms.JoinAsync(room, "bot").ConfigureAwait(false);
         using var socket = new ClientWebSocket();
         socket.Options.Proxy = null;
-        await socket.ConnectAsync(new Uri($"ws://{reader.Url.Authority}/ws?user={room}"), default).ConfigureAwait(false);
+        await socket
+            .ConnectAsync(new Uri($"ws://{reader.Url.Authority}/ws?user={room}"), default)
+            .ConfigureAwait(false);
         await AskAsync("""{"op":"hello","v":1}""", "\"welcome\"").ConfigureAwait(false);
         await AskAsync($$"""{"op":"cmd","id":1,"cmd":"join","room":"{{room}}"}""", "\"ok\"").ConfigureAwait(false);
         var reading = ReadUntilAsync("\"complete\"");
@@ -81,7 +90,9 @@ internal static class Streams
 
         async Task AskAsync(string frame, string answer)
         {
-            await socket.SendAsync(Encoding.UTF8.GetBytes(frame), WebSocketMessageType.Text, true, default).ConfigureAwait(false);
+            await socket
+                .SendAsync(Encoding.UTF8.GetBytes(frame), WebSocketMessageType.Text, true, default)
+                .ConfigureAwait(false);
             await ReadUntilAsync(answer).ConfigureAwait(false);
         }
 
@@ -92,41 +103,69 @@ internal static class Streams
             {
                 var part = await socket.ReceiveAsync(buffer, default).ConfigureAwait(false);
                 frame += Encoding.ASCII.GetString(buffer, 0, part.Count);
-                if (!part.EndOfMessage) continue;
+                if (!part.EndOfMessage)
+                    continue;
                 bytes += frame.Length + (frame.Length < 126 ? 2 : 4); // With the WebSocket's header.
-                if (frame.Contains(mark, StringComparison.Ordinal)) return bytes;
+                if (frame.Contains(mark, StringComparison.Ordinal))
+                    return bytes;
                 frame = "";
             }
         }
     }
 
-    private static Task<Latencies[]> DelaysAsync(ServingNode writer, ServingNode reader, string name, int rooms, int answersEach) =>
-        Task.WhenAll(Enumerable.Range(0, rooms).Select(async number =>
-        {
-            var (room, delays, seen, open) = ($"{name}-{number}", new Latencies(), new Dictionary<long, int>(), answersEach);
-            var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            await using var client = new ClusterClient(new() { Hosts = [reader.Url], User = room, ConnectTimeout = TimeSpan.FromSeconds(20) });
-            client.MessageGrew += growth => Note(growth.Seq, growth.Text);
-            client.ItemsReceived += received =>
-            {
-                foreach (var end in received.Items.Where(item => item.Kind == RoomItemKind.Edited))
+    private static Task<Latencies[]> DelaysAsync(
+        ServingNode writer,
+        ServingNode reader,
+        string name,
+        int rooms,
+        int answersEach
+    ) =>
+        Task.WhenAll(
+            Enumerable
+                .Range(0, rooms)
+                .Select(async number =>
                 {
-                    Note(end.Of, end.Text);
-                    if (--open == 0) ended.SetResult();
-                }
-            };
-            await client.ConnectAsync().ConfigureAwait(false);
-            await client.JoinAsync(room).ConfigureAwait(false);
-            await writer.Rooms.JoinAsync(room, "bot").ConfigureAwait(false);
-            await Task.WhenAll(Enumerable.Range(0, answersEach).Select(_ => WriteAsync(writer, room, Pieces))).ConfigureAwait(false);
-            await ended.Task.WaitAsync(TimeSpan.FromMinutes(1)).ConfigureAwait(false);
-            return delays;
+                    var (room, delays, seen, open) = (
+                        $"{name}-{number}",
+                        new Latencies(),
+                        new Dictionary<long, int>(),
+                        answersEach
+                    );
+                    var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                    await using var client = new ClusterClient(
+                        new()
+                        {
+                            Hosts = [reader.Url],
+                            User = room,
+                            ConnectTimeout = TimeSpan.FromSeconds(20),
+                        }
+                    );
+                    client.MessageGrew += growth => Note(growth.Seq, growth.Text);
+                    client.ItemsReceived += received =>
+                    {
+                        foreach (var end in received.Items.Where(item => item.Kind == RoomItemKind.Edited))
+                        {
+                            Note(end.Of, end.Text);
+                            if (--open == 0)
+                                ended.SetResult();
+                        }
+                    };
+                    await client.ConnectAsync().ConfigureAwait(false);
+                    await client.JoinAsync(room).ConfigureAwait(false);
+                    await writer.Rooms.JoinAsync(room, "bot").ConfigureAwait(false);
+                    await Task.WhenAll(Enumerable.Range(0, answersEach).Select(_ => WriteAsync(writer, room, Pieces)))
+                        .ConfigureAwait(false);
+                    await ended.Task.WaitAsync(TimeSpan.FromMinutes(1)).ConfigureAwait(false);
+                    return delays;
 
-            void Note(long seq, string text)
-            {
-                for (var at = seen.GetValueOrDefault(seq); at < text.Length; at += PieceCharacters)
-                    delays.Add(Stopwatch.GetTimestamp() - long.Parse(text.AsSpan(at, PieceCharacters), provider: null));
-                seen[seq] = text.Length;
-            }
-        }));
+                    void Note(long seq, string text)
+                    {
+                        for (var at = seen.GetValueOrDefault(seq); at < text.Length; at += PieceCharacters)
+                            delays.Add(
+                                Stopwatch.GetTimestamp() - long.Parse(text.AsSpan(at, PieceCharacters), provider: null)
+                            );
+                        seen[seq] = text.Length;
+                    }
+                })
+        );
 }

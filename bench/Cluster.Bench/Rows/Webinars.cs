@@ -37,7 +37,10 @@ internal static class Webinars
 
     private static async Task<double[]> FillAsync(NodeSet nodes, string name, int users, bool isWebinar)
     {
-        var clients = Enumerable.Range(0, users).Select(i => new Client(nodes[i % 2].Clients, $"user{i:0000}", name)).ToList();
+        var clients = Enumerable
+            .Range(0, users)
+            .Select(i => new Client(nodes[i % 2].Clients, $"user{i:0000}", name))
+            .ToList();
         try
         {
             await clients[0].JoinAsync(plan: new() { ["webinar"] = isWebinar }).ConfigureAwait(false);
@@ -45,16 +48,27 @@ internal static class Webinars
             {
                 await speaker.JoinAsync().ConfigureAwait(false);
                 await speaker.AskAsync("do", new() { ["act"] = "hand" }).ConfigureAwait(false);
-                await clients[0].AskAsync("do", new() { ["act"] = "stage", ["whom"] = speaker.User }).ConfigureAwait(false);
+                await clients[0]
+                    .AskAsync("do", new() { ["act"] = "stage", ["whom"] = speaker.User })
+                    .ConfigureAwait(false);
             }
 
-            await Task.WhenAll(clients.Skip(OnStage).Select(async (client, i) =>
-            {
-                await Task.Delay(i * s_arrivalsEvery).ConfigureAwait(false);
-                await client.JoinAsync().ConfigureAwait(false);
-            })).ConfigureAwait(false);
+            await Task.WhenAll(
+                    clients
+                        .Skip(OnStage)
+                        .Select(
+                            async (client, i) =>
+                            {
+                                await Task.Delay(i * s_arrivalsEvery).ConfigureAwait(false);
+                                await client.JoinAsync().ConfigureAwait(false);
+                            }
+                        )
+                )
+                .ConfigureAwait(false);
             await clients[0].AskAsync("say", new() { ["text"] = Client.LastWords }).ConfigureAwait(false);
-            return await Task.WhenAll(clients.Select(client => client.Bytes)).WaitAsync(TimeSpan.FromMinutes(1)).ConfigureAwait(false);
+            return await Task.WhenAll(clients.Select(client => client.Bytes))
+                .WaitAsync(TimeSpan.FromMinutes(1))
+                .ConfigureAwait(false);
         }
         finally
         {
@@ -80,8 +94,17 @@ internal static class Webinars
             _socket.Options.Proxy = null;
             await _socket.ConnectAsync(new Uri($"ws://{node.Authority}/ws?user={user}"), default).ConfigureAwait(false);
             Bytes = ReadAsync();
-            await SendAsync(new() { ["op"] = "hello", ["v"] = 1, ["rooms"] = new JsonArray() }).ConfigureAwait(false);
-            if (plan is not null) await AskAsync("schedule", plan).ConfigureAwait(false);
+            await SendAsync(
+                    new()
+                    {
+                        ["op"] = "hello",
+                        ["v"] = 1,
+                        ["rooms"] = new JsonArray(),
+                    }
+                )
+                .ConfigureAwait(false);
+            if (plan is not null)
+                await AskAsync("schedule", plan).ConfigureAwait(false);
             await AskAsync("join", []).ConfigureAwait(false);
             await AskAsync("state", []).ConfigureAwait(false);
         }
@@ -100,9 +123,12 @@ internal static class Webinars
         private async Task SendAsync(JsonObject frame)
         {
             _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            await _socket.SendAsync(Encoding.UTF8.GetBytes(frame.ToJsonString()), WebSocketMessageType.Text, true, default).ConfigureAwait(false);
+            await _socket
+                .SendAsync(Encoding.UTF8.GetBytes(frame.ToJsonString()), WebSocketMessageType.Text, true, default)
+                .ConfigureAwait(false);
             var answer = await _answer.Task.WaitAsync(TimeSpan.FromSeconds(30)).ConfigureAwait(false);
-            if (answer.StartsWith("{\"op\":\"err\"", StringComparison.Ordinal)) throw new InvalidOperationException($"{user} got {answer}");
+            if (answer.StartsWith("{\"op\":\"err\"", StringComparison.Ordinal))
+                throw new InvalidOperationException($"{user} got {answer}");
         }
 
         private async Task<double> ReadAsync()
@@ -116,13 +142,13 @@ internal static class Webinars
                 {
                     part = await _socket.ReceiveAsync(buffer, default).ConfigureAwait(false);
                     frame.Append(Encoding.ASCII.GetString(buffer, 0, part.Count));
-                }
-                while (!part.EndOfMessage);
+                } while (!part.EndOfMessage);
 
                 var text = frame.ToString();
                 bytes += text.Length;
                 hasLastWords |= text.Contains(LastWords, StringComparison.Ordinal);
-                if (text.Split('"', 5) is [_, "op", _, "welcome" or "ok" or "err", _]) _answer.TrySetResult(text);
+                if (text.Split('"', 5) is [_, "op", _, "welcome" or "ok" or "err", _])
+                    _answer.TrySetResult(text);
             }
             return bytes;
         }

@@ -30,7 +30,8 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         return Start(JournalSetup.Setup(store), JournalSetup.Config(store));
     }
 
-    public static PersistentActors OnStockPlugins(StoreAddress store) => Start(ActorSystemSetup.Empty, PrepareStock(store));
+    public static PersistentActors OnStockPlugins(StoreAddress store) =>
+        Start(ActorSystemSetup.Empty, PrepareStock(store));
 
     /// <summary>
     /// Prepares the database, and returns the stock plugins' settings.
@@ -47,7 +48,8 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
             default.schema-name = {(store.IsPostgres ? store.Schema : "null")}
             auto-initialize = on
             """;
-        var config = ConfigurationFactory.ParseString($$"""
+        var config = ConfigurationFactory.ParseString(
+            $$"""
             akka.persistence {
               journal.plugin = akka.persistence.journal.sql
               snapshot-store.plugin = akka.persistence.snapshot-store.sql
@@ -60,7 +62,8 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
                 {{shared}}
               }
             }
-            """);
+            """
+        );
         return config.WithFallback(SqlPersistence.DefaultConfiguration);
     }
 
@@ -73,7 +76,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
     /// <summary>Each writer persists one event after the other. An event counts when its caller has the reply.</summary>
     public async Task<Window> WriteAsync(double seconds)
     {
-        var running = Callers.RunAsync(_writers.Length, seconds, timed: false, [], (writer, _) => new(Write(_writers[writer], 1)));
+        var running = Callers.RunAsync(_writers.Length, seconds, timed: false, [], (writer, _) =>
+            new(Write(_writers[writer], 1))
+        );
         return (await running.WaitAsync(s_limit + TimeSpan.FromSeconds(seconds)).ConfigureAwait(false)).Window;
     }
 
@@ -91,10 +96,14 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
     public async Task<Window> RecoverAsync(int count, int events)
     {
         var close = Window.Open();
-        var replayed = await Task.WhenAll(Wake("sleeper", count, out var sleepers)).WaitAsync(s_limit).ConfigureAwait(false);
+        var replayed = await Task.WhenAll(Wake("sleeper", count, out var sleepers))
+            .WaitAsync(s_limit)
+            .ConfigureAwait(false);
         var window = close(count);
         await StopAsync(sleepers).ConfigureAwait(false);
-        return replayed.All(found => found == events) ? window : throw new InvalidOperationException("An actor has not recovered all its events.");
+        return replayed.All(found => found == events)
+            ? window
+            : throw new InvalidOperationException("An actor has not recovered all its events.");
     }
 
     public async ValueTask DisposeAsync() => await system.Terminate().ConfigureAwait(false);
@@ -104,7 +113,9 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
 
     private static void Prepare(StoreAddress store, IEnumerable<string> statements)
     {
-        using DbConnection db = store.IsPostgres ? new NpgsqlConnection(store.ConnectionString) : new SqliteConnection(store.ConnectionString);
+        using DbConnection db = store.IsPostgres
+            ? new NpgsqlConnection(store.ConnectionString)
+            : new SqliteConnection(store.ConnectionString);
         db.Open();
         foreach (var statement in store.IsPostgres ? statements : statements.Prepend("PRAGMA journal_mode=WAL"))
         {
@@ -121,7 +132,8 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
         return request.Task;
     }
 
-    private static Task<bool[]> StopAsync(IActorRef[] actors) => Task.WhenAll(actors.Select(actor => actor.GracefulStop(s_limit)));
+    private static Task<bool[]> StopAsync(IActorRef[] actors) =>
+        Task.WhenAll(actors.Select(actor => actor.GracefulStop(s_limit)));
 
     /// <summary>Starts actors. Each task ends with the number of events that its actor has recovered.</summary>
     private Task<int>[] Wake(string kind, int count, out IActorRef[] actors)
@@ -139,7 +151,8 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
     }
 
     /// <summary>Answered with the actor's number of events. It costs less than <c>Ask</c>, which is not what is compared.</summary>
-    private sealed class Request(int events) : TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Request(int events)
+        : TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public int Events => events;
     }
@@ -152,22 +165,28 @@ internal sealed class PersistentActors(ActorSystem system) : IAsyncDisposable
 
         protected override void OnRecover(object message)
         {
-            if (message is RecoveryCompleted) recovery.SetResult(_count);
-            else _count++;
+            if (message is RecoveryCompleted)
+                recovery.SetResult(_count);
+            else
+                _count++;
         }
 
-        protected override void OnRecoveryFailure(Exception reason, object? message = null) => recovery.TrySetException(reason);
+        protected override void OnRecoveryFailure(Exception reason, object? message = null) =>
+            recovery.TrySetException(reason);
 
         protected override void OnCommand(object message)
         {
             var request = (Request)message;
             var target = _count + request.Events;
-            if (request.Events == 1) Persist(s_event, Persisted);
-            else PersistAll(Enumerable.Repeat(s_event, request.Events), Persisted);
+            if (request.Events == 1)
+                Persist(s_event, Persisted);
+            else
+                PersistAll(Enumerable.Repeat(s_event, request.Events), Persisted);
 
             void Persisted(byte[] _)
             {
-                if (++_count == target) request.SetResult(_count);
+                if (++_count == target)
+                    request.SetResult(_count);
             }
         }
     }

@@ -20,15 +20,31 @@ internal static class PlainCluster
         {
             foreach (var port in ports)
             {
-                string[] arguments = [typeof(PlainNode).Assembly.Location, PlainNode.Command, port.ToString(CultureInfo.InvariantCulture), ports[0].ToString(CultureInfo.InvariantCulture)];
-                nodes.Add(Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardInput = true, RedirectStandardOutput = true }) ?? throw new InvalidOperationException("dotnet did not start."));
+                string[] arguments =
+                [
+                    typeof(PlainNode).Assembly.Location,
+                    PlainNode.Command,
+                    port.ToString(CultureInfo.InvariantCulture),
+                    ports[0].ToString(CultureInfo.InvariantCulture),
+                ];
+                nodes.Add(
+                    Process.Start(
+                        new ProcessStartInfo("dotnet", arguments)
+                        {
+                            RedirectStandardInput = true,
+                            RedirectStandardOutput = true,
+                        }
+                    ) ?? throw new InvalidOperationException("dotnet did not start.")
+                );
                 await SaidAsync(nodes[^1]).ConfigureAwait(false);
             }
             var others = nodes.Where((_, i) => i != victim).ToList();
-            foreach (var other in others) await other.StandardInput.WriteLineAsync("measure").ConfigureAwait(false);
+            foreach (var other in others)
+                await other.StandardInput.WriteLineAsync("measure").ConfigureAwait(false);
             nodes[victim].Kill();
             var waits = new List<double>();
-            foreach (var other in others) waits.Add(double.Parse(await SaidAsync(other).ConfigureAwait(false), CultureInfo.InvariantCulture));
+            foreach (var other in others)
+                waits.Add(double.Parse(await SaidAsync(other).ConfigureAwait(false), CultureInfo.InvariantCulture));
             return waits.Max();
         }
         finally
@@ -46,7 +62,8 @@ internal static class PlainCluster
     private static async Task<string> SaidAsync(Process node)
     {
         while (await node.StandardOutput.ReadLineAsync().ConfigureAwait(false) is { } line)
-            if (line.StartsWith(PlainNode.Says, StringComparison.Ordinal)) return line[PlainNode.Says.Length..];
+            if (line.StartsWith(PlainNode.Says, StringComparison.Ordinal))
+                return line[PlainNode.Says.Length..];
         throw new InvalidOperationException("A plain node has ended.");
     }
 }

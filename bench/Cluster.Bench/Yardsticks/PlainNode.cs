@@ -30,23 +30,44 @@ internal static class PlainNode
     public static async Task ServeAsync(int port, int seed)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.Services.AddAkka("plain", akka => akka
-            .WithRemoting("127.0.0.1", port)
-            .WithClustering(new ClusterOptions { SeedNodes = [string.Create(CultureInfo.InvariantCulture, $"akka.tcp://plain@127.0.0.1:{seed}")], SplitBrainResolver = SplitBrainResolverOption.Default })
-            .WithShardRegion<Echo>("echo", _ => Props.Create(() => new Echo()), HashCodeMessageExtractor.Create(100, message => message as string), new ShardOptions { StateStoreMode = StateStoreMode.DData })
-            .ConfigureLoggers(loggers => loggers.ClearLoggers()));
+        builder.Services.AddAkka("plain", akka =>
+            akka.WithRemoting("127.0.0.1", port)
+                .WithClustering(
+                    new ClusterOptions
+                    {
+                        SeedNodes = [string.Create(CultureInfo.InvariantCulture, $"akka.tcp://plain@127.0.0.1:{seed}")],
+                        SplitBrainResolver = SplitBrainResolverOption.Default,
+                    }
+                )
+                .WithShardRegion<Echo>(
+                    "echo",
+                    _ => Props.Create(() => new Echo()),
+                    HashCodeMessageExtractor.Create(100, message => message as string),
+                    new ShardOptions { StateStoreMode = StateStoreMode.DData }
+                )
+                .ConfigureLoggers(loggers => loggers.ClearLoggers())
+        );
         using var host = builder.Build();
         await host.StartAsync().ConfigureAwait(false);
         var region = await host.Services.GetRequiredService<IRequiredActor<Echo>>().GetAsync().ConfigureAwait(false);
-        var callers = Enumerable.Range(0, Callers).Select(i => new Caller(region, string.Create(CultureInfo.InvariantCulture, $"echo-{port}-{i}"))).ToArray();
-        foreach (var caller in callers) _ = Task.Run(caller.TalkAsync);
-        while (Array.Exists(callers, c => c.Answers < AnswersAfterwards)) await Task.Delay(s_between).ConfigureAwait(false);
+        var callers = Enumerable
+            .Range(0, Callers)
+            .Select(i => new Caller(region, string.Create(CultureInfo.InvariantCulture, $"echo-{port}-{i}")))
+            .ToArray();
+        foreach (var caller in callers)
+            _ = Task.Run(caller.TalkAsync);
+        while (Array.Exists(callers, c => c.Answers < AnswersAfterwards))
+            await Task.Delay(s_between).ConfigureAwait(false);
         Console.WriteLine($"{Says}ready");
         while (await Console.In.ReadLineAsync().ConfigureAwait(false) is not null)
         {
-            foreach (var caller in callers) caller.Mark();
-            while (Array.Exists(callers, c => c.Answers < AnswersAfterwards)) await Task.Delay(5).ConfigureAwait(false);
-            Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{Says}{callers.Max(c => c.Longest.TotalMilliseconds)}"));
+            foreach (var caller in callers)
+                caller.Mark();
+            while (Array.Exists(callers, c => c.Answers < AnswersAfterwards))
+                await Task.Delay(5).ConfigureAwait(false);
+            Console.WriteLine(
+                string.Create(CultureInfo.InvariantCulture, $"{Says}{callers.Max(c => c.Longest.TotalMilliseconds)}")
+            );
         }
     }
 
@@ -66,7 +87,8 @@ internal static class PlainNode
 
         public void Mark()
         {
-            lock (_lock) (_marked, Answers, Longest) = (Stopwatch.GetTimestamp(), 0, TimeSpan.Zero);
+            lock (_lock)
+                (_marked, Answers, Longest) = (Stopwatch.GetTimestamp(), 0, TimeSpan.Zero);
         }
 
         public async Task TalkAsync()
@@ -78,7 +100,8 @@ internal static class PlainNode
                 lock (_lock)
                 {
                     Answers++;
-                    if (Stopwatch.GetElapsedTime(Math.Max(asked, _marked)) is var wait && wait > Longest) Longest = wait;
+                    if (Stopwatch.GetElapsedTime(Math.Max(asked, _marked)) is var wait && wait > Longest)
+                        Longest = wait;
                 }
                 await Task.Delay(s_between).ConfigureAwait(false);
             }

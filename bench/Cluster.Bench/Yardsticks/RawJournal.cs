@@ -26,11 +26,16 @@ internal sealed class RawJournal : IDisposable
     public RawJournal(StoreAddress store, int rooms, byte[] message)
     {
         (_store, _message) = (store, message);
-        _db = store.IsPostgres ? new NpgsqlConnection(store.ConnectionString) : new SqliteConnection(store.ConnectionString);
+        _db = store.IsPostgres
+            ? new NpgsqlConnection(store.ConnectionString)
+            : new SqliteConnection(store.ConnectionString);
         _db.Open();
-        if (store.IsPostgres) Run($"CREATE SCHEMA \"{store.Schema}\"");
-        else Run("PRAGMA journal_mode=WAL");
-        foreach (var statement in JournalSchema.Statements(store)) Run(statement);
+        if (store.IsPostgres)
+            Run($"CREATE SCHEMA \"{store.Schema}\"");
+        else
+            Run("PRAGMA journal_mode=WAL");
+        foreach (var statement in JournalSchema.Statements(store))
+            Run(statement);
         (_ids, _seqs) = ([.. Enumerable.Range(0, rooms).Select(i => RoomJournal.IdOf($"room-{i}"))], new long[rooms]);
         var columns = "(persistence_id, sequence_number, deleted, created, identifier, manifest, message)";
         _insert = _db.CreateCommand();
@@ -46,8 +51,10 @@ internal sealed class RawJournal : IDisposable
         while (Stopwatch.GetElapsedTime(started).TotalSeconds < seconds)
         {
             var picked = Enumerable.Range(0, rowsPerCommit).Select(_ => (int)(_done++ % _ids.Length)).ToArray();
-            if (_store.IsPostgres) CommitArrays(picked);
-            else CommitRows(picked);
+            if (_store.IsPostgres)
+                CommitArrays(picked);
+            else
+                CommitRows(picked);
             rows += rowsPerCommit;
         }
         return close(rows);
@@ -58,8 +65,15 @@ internal sealed class RawJournal : IDisposable
     private void CommitArrays(int[] picked)
     {
         _insert.Parameters.Clear();
-        object[] values = [picked.Select(p => _ids[p]).ToArray(), picked.Select(p => ++_seqs[p]).ToArray(), DateTime.UtcNow.Ticks, Enumerable.Repeat(_message, picked.Length).ToArray()];
-        foreach (var value in values) _insert.Parameters.Add(new NpgsqlParameter { Value = value });
+        object[] values =
+        [
+            picked.Select(p => _ids[p]).ToArray(),
+            picked.Select(p => ++_seqs[p]).ToArray(),
+            DateTime.UtcNow.Ticks,
+            Enumerable.Repeat(_message, picked.Length).ToArray(),
+        ];
+        foreach (var value in values)
+            _insert.Parameters.Add(new NpgsqlParameter { Value = value });
         _insert.ExecuteNonQuery();
     }
 
@@ -70,9 +84,11 @@ internal sealed class RawJournal : IDisposable
         foreach (var room in picked)
         {
             if (_insert.Parameters.Count == 0)
-                foreach (var name in (string[])["@id", "@seq", "@created", "@message"]) _insert.Parameters.Add(new SqliteParameter(name, null));
+                foreach (var name in (string[])["@id", "@seq", "@created", "@message"])
+                    _insert.Parameters.Add(new SqliteParameter(name, null));
             object[] values = [_ids[room], ++_seqs[room], DateTime.UtcNow.Ticks, _message];
-            for (var i = 0; i < values.Length; i++) _insert.Parameters[i].Value = values[i];
+            for (var i = 0; i < values.Length; i++)
+                _insert.Parameters[i].Value = values[i];
             _insert.ExecuteNonQuery();
         }
         transaction.Commit();

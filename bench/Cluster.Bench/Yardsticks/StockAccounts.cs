@@ -33,7 +33,9 @@ internal sealed class StockAccounts : IAsyncDisposable
         _system = ActorSystem.Create("stock", ConfigOf(store));
         Akka.Cluster.Cluster.Get(_system).Join(seed ?? Address);
         var extractor = HashCodeMessageExtractor.Create(Shards, message => (message as Call)?.Id);
-        _region = ClusterSharding.Get(_system).Start("account", id => Props.Create<Entity>(id), ClusterShardingSettings.Create(_system), extractor);
+        _region = ClusterSharding
+            .Get(_system)
+            .Start("account", id => Props.Create<Entity>(id), ClusterShardingSettings.Create(_system), extractor);
     }
 
     /// <summary>Those of the other nodes.</summary>
@@ -49,10 +51,13 @@ internal sealed class StockAccounts : IAsyncDisposable
         {
             await first.CreateTablesAsync().ConfigureAwait(false);
             for (var i = 1; i < nodes; i++)
-                await first._peers.StartAsync(Command, $"{first.Address}", store.ConnectionString, store.Schema).ConfigureAwait(false);
+                await first
+                    ._peers.StartAsync(Command, $"{first.Address}", store.ConnectionString, store.Schema)
+                    .ConfigureAwait(false);
 
             using var limit = new CancellationTokenSource(s_limit);
-            while (await first.CountRegionsAsync().ConfigureAwait(false) < nodes) await Task.Delay(100, limit.Token).ConfigureAwait(false);
+            while (await first.CountRegionsAsync().ConfigureAwait(false) < nodes)
+                await Task.Delay(100, limit.Token).ConfigureAwait(false);
             return first;
         }
         catch
@@ -65,12 +70,16 @@ internal sealed class StockAccounts : IAsyncDisposable
     /// <summary>Runs another node until its standard input ends. Only PostgreSQL has a schema.</summary>
     public static async Task ServeAsync(string seed, string connectionString, string schema)
     {
-        await using var node = new StockAccounts(new StoreAddress(schema.Length > 0, connectionString, schema), Address.Parse(seed));
+        await using var node = new StockAccounts(
+            new StoreAddress(schema.Length > 0, connectionString, schema),
+            Address.Parse(seed)
+        );
         Console.WriteLine("ready");
         await Console.In.ReadToEndAsync().ConfigureAwait(false);
     }
 
-    public Task<EntityReply> DepositAsync(string id, int amount) => _region.Ask<EntityReply>(new Call(id, new Deposit(amount)), s_limit);
+    public Task<EntityReply> DepositAsync(string id, int amount) =>
+        _region.Ask<EntityReply>(new Call(id, new Deposit(amount)), s_limit);
 
     public Task<Account> ReadAsync(string id) => _region.Ask<Account>(new Call(id, null), s_limit);
 
@@ -81,25 +90,30 @@ internal sealed class StockAccounts : IAsyncDisposable
     }
 
     /// <summary>No node is downed and no write is given up because the cores are busy or another node has SQLite's lock.</summary>
-    private static Config ConfigOf(StoreAddress store) => ConfigurationFactory.ParseString($$"""
-        akka {
-          loglevel = OFF
-          stdout-loglevel = OFF
-          actor.provider = cluster
-          remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
-          cluster.downing-provider-class = ""
-          coordinated-shutdown.run-by-actor-system-terminate = off
-          persistence.journal.sql.circuit-breaker.call-timeout = 60s
-          persistence.snapshot-store.sql.circuit-breaker.call-timeout = 60s
-        }
-        """)
-        .WithFallback(StockSerializer.Config)
-        .WithFallback(PersistentActors.PrepareStock(store))
-        .WithFallback(ClusterSharding.DefaultConfig())
-        .WithFallback(ClusterSingleton.DefaultConfig());
+    private static Config ConfigOf(StoreAddress store) =>
+        ConfigurationFactory
+            .ParseString(
+                $$"""
+                akka {
+                  loglevel = OFF
+                  stdout-loglevel = OFF
+                  actor.provider = cluster
+                  remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
+                  cluster.downing-provider-class = ""
+                  coordinated-shutdown.run-by-actor-system-terminate = off
+                  persistence.journal.sql.circuit-breaker.call-timeout = 60s
+                  persistence.snapshot-store.sql.circuit-breaker.call-timeout = 60s
+                }
+                """
+            )
+            .WithFallback(StockSerializer.Config)
+            .WithFallback(PersistentActors.PrepareStock(store))
+            .WithFallback(ClusterSharding.DefaultConfig())
+            .WithFallback(ClusterSingleton.DefaultConfig());
 
     /// <summary>The plugins do so for their first actor, and would race on several nodes.</summary>
-    private Task<Account> CreateTablesAsync() => _system.ActorOf(Props.Create<Entity>("first")).Ask<Account>(new Call("first", null), s_limit);
+    private Task<Account> CreateTablesAsync() =>
+        _system.ActorOf(Props.Create<Entity>("first")).Ask<Account>(new Call("first", null), s_limit);
 
     private async Task<int> CountRegionsAsync() =>
         (await _region.Ask<CurrentRegions>(GetCurrentRegions.Instance, s_limit).ConfigureAwait(false)).Regions.Count;
@@ -132,16 +146,23 @@ internal sealed class StockAccounts : IAsyncDisposable
                 return;
             }
 
-            var decision = s_rules.Decide(_state, call.Deposit, new CommandContext(call.Id, null, DateTimeOffset.UtcNow));
-            if (decision.Rejection is null) Persist(decision.Events[0], Persisted);
-            else Sender.Tell(new EntityReply(LastSequenceNr, decision.Rejection));
+            var decision = s_rules.Decide(
+                _state,
+                call.Deposit,
+                new CommandContext(call.Id, null, DateTimeOffset.UtcNow)
+            );
+            if (decision.Rejection is null)
+                Persist(decision.Events[0], Persisted);
+            else
+                Sender.Tell(new EntityReply(LastSequenceNr, decision.Rejection));
         }
 
         private void Persisted(Deposited happened)
         {
             _state = s_rules.Apply(_state, happened);
             Sender.Tell(new EntityReply(LastSequenceNr));
-            if (LastSequenceNr % SnapshotEvery == 0) SaveSnapshot(_state);
+            if (LastSequenceNr % SnapshotEvery == 0)
+                SaveSnapshot(_state);
         }
     }
 }

@@ -54,14 +54,23 @@ internal sealed class CheckResult
     public bool ExcusesTooMany => RowsStale > StaleShareMax * Delivered;
 
     public bool Clean =>
-        Lost == 0 && Duplicated == 0 && OutOfOrder == 0 && NoticesMissing == 0 && Strays == 0 && Unasked == 0 && DigestsWrong == 0 && !ExcusesTooMany;
+        Lost == 0
+        && Duplicated == 0
+        && OutOfOrder == 0
+        && NoticesMissing == 0
+        && Strays == 0
+        && Unasked == 0
+        && DigestsWrong == 0
+        && !ExcusesTooMany;
 
     /// <summary>The first findings in words; the figures count all.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
     public void Note(string finding)
     {
-        if (_notes.Count < NotesMax) _notes.Add(finding);
-        else if (_notes.Count == NotesMax) _notes.Add("… and more of them.");
+        if (_notes.Count < NotesMax)
+            _notes.Add(finding);
+        else if (_notes.Count == NotesMax)
+            _notes.Add("… and more of them.");
     }
 }

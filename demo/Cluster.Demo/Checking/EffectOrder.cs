@@ -33,7 +33,10 @@ internal sealed class EffectOrder
         if (term < Term || process != _process)
         {
             Overlapping++;
-            Finding ??= string.Create(CultureInfo.InvariantCulture, $"Effect {Effects} was of term {term} in process {process}, after one of term {Term} in process {_process}.");
+            Finding ??= string.Create(
+                CultureInfo.InvariantCulture,
+                $"Effect {Effects} was of term {term} in process {process}, after one of term {Term} in process {_process}."
+            );
         }
     }
 }

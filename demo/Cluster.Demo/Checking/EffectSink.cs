@@ -18,7 +18,12 @@ internal sealed class EffectSink : IAsyncDisposable
     {
         Path = path;
         _pipe = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite, bufferSize: 0); // For both: it never ends, however often nodes do.
-        _reading = Task.Factory.StartNew(Read, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        _reading = Task.Factory.StartNew(
+            Read,
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
     }
 
     /// <summary>What nodes are to write to.</summary>
@@ -34,7 +39,9 @@ internal sealed class EffectSink : IAsyncDisposable
         var path = System.IO.Path.Combine(folder, "effects");
         using var make = Process.Start("mkfifo", [path]);
         await make.WaitForExitAsync().ConfigureAwait(false);
-        return make.ExitCode == 0 ? new EffectSink(path) : throw new CouldNotRunException($"mkfifo could not make {path}.");
+        return make.ExitCode == 0
+            ? new EffectSink(path)
+            : throw new CouldNotRunException($"mkfifo could not make {path}.");
     }
 
     /// <summary>Waits for the first effect of a term behind the given one; returns that term.</summary>
@@ -42,15 +49,20 @@ internal sealed class EffectSink : IAsyncDisposable
     {
         lock (_lock)
         {
-            if (Order.Term > after) return Task.FromResult(Order.Term);
-            (_awaited, _next) = (after, new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously));
+            if (Order.Term > after)
+                return Task.FromResult(Order.Term);
+            (_awaited, _next) = (
+                after,
+                new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously)
+            );
             return _next.Task;
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_reading.IsCompleted) return;
+        if (_reading.IsCompleted)
+            return;
         await _pipe.WriteAsync(s_end).ConfigureAwait(false);
         await _reading.ConfigureAwait(false);
         await _pipe.DisposeAsync().ConfigureAwait(false);
@@ -58,14 +70,24 @@ internal sealed class EffectSink : IAsyncDisposable
 
     private void Read()
     {
-        using var lines = new StreamReader(_pipe, Encoding.ASCII, detectEncodingFromByteOrderMarks: false, bufferSize: 4_096, leaveOpen: true);
+        using var lines = new StreamReader(
+            _pipe,
+            Encoding.ASCII,
+            detectEncodingFromByteOrderMarks: false,
+            bufferSize: 4_096,
+            leaveOpen: true
+        );
         while (lines.ReadLine() is { } line && line != "end")
         {
             var space = line.IndexOf(' ', StringComparison.Ordinal);
             lock (_lock)
             {
-                Order.Take(long.Parse(line.AsSpan(0, space), CultureInfo.InvariantCulture), long.Parse(line.AsSpan(space + 1), CultureInfo.InvariantCulture));
-                if (Order.Term > _awaited) _next.TrySetResult(Order.Term);
+                Order.Take(
+                    long.Parse(line.AsSpan(0, space), CultureInfo.InvariantCulture),
+                    long.Parse(line.AsSpan(space + 1), CultureInfo.InvariantCulture)
+                );
+                if (Order.Term > _awaited)
+                    _next.TrySetResult(Order.Term);
             }
         }
     }

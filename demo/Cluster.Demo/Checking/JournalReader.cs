@@ -12,7 +12,8 @@ internal static class JournalReader
     private const string RoomPrefix = "room/";
 
     /// <summary>A name with a control character is no user's: a node that was killed at its start may have left a room of its own.</summary>
-    private const string IsRoom = $"persistence_id LIKE '{RoomPrefix}%' AND persistence_id NOT LIKE '{RoomPrefix}\u0001%'";
+    private const string IsRoom =
+        $"persistence_id LIKE '{RoomPrefix}%' AND persistence_id NOT LIKE '{RoomPrefix}\u0001%'";
 
     /// <summary>Reads all rows of all rooms; meant for a store whose nodes have stopped.</summary>
     /// <exception cref="InvalidDataException">A row is not as documented: which one, and why.</exception>
@@ -28,12 +29,14 @@ internal static class JournalReader
     {
         var rooms = new Dictionary<string, RoomJournal>(StringComparer.Ordinal);
         using var command = connection.CreateCommand();
-        command.CommandText = $"SELECT persistence_id, sequence_number, manifest, message FROM ac_journal WHERE {IsRoom} ORDER BY persistence_id, sequence_number";
+        command.CommandText =
+            $"SELECT persistence_id, sequence_number, manifest, message FROM ac_journal WHERE {IsRoom} ORDER BY persistence_id, sequence_number";
         using var rows = command.ExecuteReader();
         while (rows.Read())
         {
             var name = rows.GetString(0)[RoomPrefix.Length..];
-            if (!rooms.TryGetValue(name, out var room)) rooms[name] = room = new();
+            if (!rooms.TryGetValue(name, out var room))
+                rooms[name] = room = new();
             Add(room, rows, name);
         }
         return rooms;
@@ -51,9 +54,11 @@ internal static class JournalReader
     {
         var heads = new Dictionary<string, long>(StringComparer.Ordinal);
         using var command = connection.CreateCommand();
-        command.CommandText = $"SELECT persistence_id, MAX(sequence_number) FROM ac_journal WHERE {IsRoom} GROUP BY persistence_id";
+        command.CommandText =
+            $"SELECT persistence_id, MAX(sequence_number) FROM ac_journal WHERE {IsRoom} GROUP BY persistence_id";
         using var rows = command.ExecuteReader();
-        while (rows.Read()) heads[rows.GetString(0)[RoomPrefix.Length..]] = rows.GetInt64(1);
+        while (rows.Read())
+            heads[rows.GetString(0)[RoomPrefix.Length..]] = rows.GetInt64(1);
         return heads;
     }
 
@@ -68,7 +73,9 @@ internal static class JournalReader
             "room.left.v1" => RowKind.Left,
             "room.managed.v1" => RowKind.Succession,
             "room.message.v1" => RowKind.Message,
-            _ => throw new InvalidDataException($"Row {seq} of room {name} has the manifest '{manifest}', which this checker does not know."),
+            _ => throw new InvalidDataException(
+                $"Row {seq} of room {name} has the manifest '{manifest}', which this checker does not know."
+            ),
         };
         RoomEvent e;
         try
@@ -80,13 +87,26 @@ internal static class JournalReader
             throw new InvalidDataException($"Row {seq} of room {name} holds no RoomEvent: {bad.Message}");
         }
         var client = new UInt128(e.ClientHigh, e.ClientLow);
-        room.Add(seq, kind, RowHash.Of(kind, e.User, kind == RowKind.Message ? e.Text : ""), client == 0 ? null : client, e.ClientSeq, e.AtUnixMs);
+        room.Add(
+            seq,
+            kind,
+            RowHash.Of(kind, e.User, kind == RowKind.Message ? e.Text : ""),
+            client == 0 ? null : client,
+            e.ClientSeq,
+            e.AtUnixMs
+        );
     }
 
     private static SqliteConnection Open(string databaseFile)
     {
         var connection = new SqliteConnection(
-            new SqliteConnectionStringBuilder { DataSource = databaseFile, Mode = SqliteOpenMode.ReadOnly, Pooling = false }.ConnectionString);
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = databaseFile,
+                Mode = SqliteOpenMode.ReadOnly,
+                Pooling = false,
+            }.ConnectionString
+        );
         connection.Open();
         return connection;
     }

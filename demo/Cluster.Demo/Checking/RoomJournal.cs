@@ -38,7 +38,8 @@ internal sealed class RoomJournal
             Append(RowKind.Unknown, 0, atMs);
         }
         Append(kind, hash, atMs);
-        if (clientId is { } client && !_commands.Add((client, clientSeq))) RepeatedCommands++;
+        if (clientId is { } client && !_commands.Add((client, clientSeq)))
+            RepeatedCommands++;
     }
 
     /// <summary>The row, of kind Unknown where there is none.</summary>
@@ -62,11 +63,14 @@ internal sealed class RoomJournal
         _atMs.Add(atMs);
         _rows.Add((kind, hash));
         _messages.Add(_messages[^1] + (kind == RowKind.Message ? 1 : 0));
-        _members.Add(_members[^1] + kind switch
-        {
-            RowKind.Created or RowKind.Joined => 1,
-            RowKind.Left => -1,
-            _ => 0,
-        });
+        _members.Add(
+            _members[^1]
+                + kind switch
+                {
+                    RowKind.Created or RowKind.Joined => 1,
+                    RowKind.Left => -1,
+                    _ => 0,
+                }
+        );
     }
 }

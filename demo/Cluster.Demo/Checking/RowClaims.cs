@@ -19,12 +19,14 @@ internal sealed class RowClaims
     }
 
     /// <summary>A command has no answer: one row like this may be its effect.</summary>
-    public void Allow(string room, ulong hash) => CollectionsMarshal.GetValueRefOrAddDefault(_allowed, (room, hash), out _)++;
+    public void Allow(string room, ulong hash) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(_allowed, (room, hash), out _)++;
 
     /// <summary>Whether a row belongs to a command; asked once of each row, as it uses up what was allowed.</summary>
     public bool Explains(string room, long seq, ulong hash)
     {
-        if (_claimed.TryGetValue(room, out var rows) && rows.Contains(seq)) return true;
+        if (_claimed.TryGetValue(room, out var rows) && rows.Contains(seq))
+            return true;
         ref var open = ref CollectionsMarshal.GetValueRefOrNullRef(_allowed, (room, hash));
         return !Unsafe.IsNullRef(ref open) && open-- > 0;
     }
@@ -38,7 +40,8 @@ internal sealed class RowUsers
     public RowUsers(IEnumerable<ClientHistory> histories)
     {
         foreach (var history in histories)
-            foreach (var kind in (ReadOnlySpan<RowKind>)[RowKind.Created, RowKind.Joined, RowKind.Left]) _users[RowHash.Of(kind, history.User, "")] = history.User;
+        foreach (var kind in (ReadOnlySpan<RowKind>)[RowKind.Created, RowKind.Joined, RowKind.Left])
+            _users[RowHash.Of(kind, history.User, "")] = history.User;
     }
 
     /// <summary>The user, null for one who is no client of the run.</summary>

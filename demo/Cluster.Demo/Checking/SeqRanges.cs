@@ -37,7 +37,8 @@ internal sealed class SeqRanges
     public long LastIn(long from, long to)
     {
         var next = FirstEndingAtOrAfter(to);
-        var last = next < _ranges.Count && _ranges[next].From <= to ? to
+        var last =
+            next < _ranges.Count && _ranges[next].From <= to ? to
             : next > 0 ? _ranges[next - 1].To
             : 0;
         return last >= from ? last : 0;
@@ -61,8 +62,10 @@ internal sealed class SeqRanges
         while (low < high)
         {
             var middle = (low + high) / 2;
-            if (_ranges[middle].To < seq) low = middle + 1;
-            else high = middle;
+            if (_ranges[middle].To < seq)
+                low = middle + 1;
+            else
+                high = middle;
         }
         return low;
     }

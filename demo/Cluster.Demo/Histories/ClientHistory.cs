@@ -41,7 +41,14 @@ internal enum StayEnd : byte
 /// <param name="TailKnown">False if nobody can say up to where the client was a listener: its connection broke while its leave was
 /// under way (the stream may then have ended with the old connection), or the leave did not end the stay.</param>
 /// <param name="BrokeAtMs">When that connection broke, in Unix milliseconds; 0 if the tail is known or no time is.</param>
-internal readonly record struct Stay(string Room, long JoinSeq, long LeaveSeq, StayEnd End, bool TailKnown, long BrokeAtMs)
+internal readonly record struct Stay(
+    string Room,
+    long JoinSeq,
+    long LeaveSeq,
+    StayEnd End,
+    bool TailKnown,
+    long BrokeAtMs
+)
 {
     /// <summary>The last row that the client may be delivered of this stay.</summary>
     public long LastSeq => End == StayEnd.Left ? LeaveSeq : long.MaxValue;
@@ -93,7 +100,8 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
         lock (_lock)
         {
             _sent[place] = _sent[place] with { Seq = seq };
-            if (seq is > 0 and < ObservedRows.SeqMax) observed.Of(_sent[place].Room).Known(seq, observed.NowMs);
+            if (seq is > 0 and < ObservedRows.SeqMax)
+                observed.Of(_sent[place].Room).Known(seq, observed.NowMs);
         }
     }
 
@@ -103,15 +111,18 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
         lock (_lock)
         {
             var at = OpenStay(room);
-            if (at < 0) _stays.Add(new(room, seq, 0, StayEnd.Open, TailKnown: true, 0));
-            else if (_stays[at].JoinSeq != seq) OddRejoins++;
+            if (at < 0)
+                _stays.Add(new(room, seq, 0, StayEnd.Open, TailKnown: true, 0));
+            else if (_stays[at].JoinSeq != seq)
+                OddRejoins++;
         }
     }
 
     /// <summary>A join ended without an acknowledgement.</summary>
     public void JoinUnanswered(string room)
     {
-        lock (_lock) _joinsUnanswered.Add(room);
+        lock (_lock)
+            _joinsUnanswered.Add(room);
     }
 
     /// <summary>A leave was acknowledged.</summary>
@@ -129,12 +140,14 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
     {
         var hash = RowHash.Of(kind, rowUser, text);
         var now = observed.NowMs;
-        lock (_lock) In(room).AddItem(seq, hash, now);
+        lock (_lock)
+            In(room).AddItem(seq, hash, now);
     }
 
     public void DeliverDigest(string room, long from, Digest digest)
     {
-        lock (_lock) In(room).AddDigest(from, digest);
+        lock (_lock)
+            In(room).AddDigest(from, digest);
     }
 
     /// <summary>Whether rows before a leave are still to be delivered.</summary>
@@ -146,7 +159,8 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
         {
             var cursor = _deliveries.TryGetValue(room, out var seen) ? seen.Cursor : 0;
             foreach (var stay in _stays)
-                if (stay.Room == room && stay.LeaveSeq == leaveSeq) return Math.Max(cursor, stay.JoinSeq) < leaveSeq - 1;
+                if (stay.Room == room && stay.LeaveSeq == leaveSeq)
+                    return Math.Max(cursor, stay.JoinSeq) < leaveSeq - 1;
             return false;
         }
     }
@@ -158,9 +172,11 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
         {
             foreach (var stay in _stays)
             {
-                if (stay.End != StayEnd.Open || !heads.TryGetValue(stay.Room, out var head)) continue;
+                if (stay.End != StayEnd.Open || !heads.TryGetValue(stay.Room, out var head))
+                    continue;
                 var cursor = _deliveries.TryGetValue(stay.Room, out var seen) ? seen.Cursor : 0;
-                if (Math.Max(cursor, stay.JoinSeq) < head) return false;
+                if (Math.Max(cursor, stay.JoinSeq) < head)
+                    return false;
             }
             return true;
         }
@@ -171,20 +187,29 @@ internal sealed class ClientHistory(string user, ObservedRows observed)
         lock (_lock)
         {
             var at = OpenStay(room);
-            if (at >= 0) _stays[at] = _stays[at] with { LeaveSeq = seq, End = end, TailKnown = tailKnown, BrokeAtMs = brokeAtMs };
+            if (at >= 0)
+                _stays[at] = _stays[at] with
+                {
+                    LeaveSeq = seq,
+                    End = end,
+                    TailKnown = tailKnown,
+                    BrokeAtMs = brokeAtMs,
+                };
         }
     }
 
     private int OpenStay(string room)
     {
         for (var i = _stays.Count - 1; i >= 0; i--)
-            if (_stays[i].End == StayEnd.Open && _stays[i].Room == room) return i;
+            if (_stays[i].End == StayEnd.Open && _stays[i].Room == room)
+                return i;
         return -1;
     }
 
     private RoomDeliveries In(string room)
     {
-        if (_deliveries.TryGetValue(room, out var seen)) return seen;
+        if (_deliveries.TryGetValue(room, out var seen))
+            return seen;
         return _deliveries[room] = new(observed.Of(room));
     }
 }

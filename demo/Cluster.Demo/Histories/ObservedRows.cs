@@ -61,12 +61,14 @@ internal sealed class ObservedRows(TimeProvider time)
         }
 
         /// <summary>The hash that was seen first, 0 if nobody saw the row.</summary>
-        public ulong this[long seq] => seq is > 0 and < SeqMax && _pages[seq / PageRows] is { } page ? page.Hashes[seq % PageRows] : 0;
+        public ulong this[long seq] =>
+            seq is > 0 and < SeqMax && _pages[seq / PageRows] is { } page ? page.Hashes[seq % PageRows] : 0;
 
         private Page PageOf(long seq)
         {
             ref var page = ref _pages[seq / PageRows];
-            if (page is null) Interlocked.CompareExchange(ref page, new Page(), null);
+            if (page is null)
+                Interlocked.CompareExchange(ref page, new Page(), null);
             return page;
         }
 

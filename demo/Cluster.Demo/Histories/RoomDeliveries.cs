@@ -39,18 +39,22 @@ internal sealed class RoomDeliveries(ObservedRows.Room observed)
     /// <summary>A row was delivered as itself.</summary>
     public void AddItem(long seq, ulong hash, uint nowMs)
     {
-        if (!Extend(seq, seq, digest: false)) return;
+        if (!Extend(seq, seq, digest: false))
+            return;
         LongestBehindMs = Math.Max(LongestBehindMs, observed.Known(seq, nowMs));
-        if (!observed.Agrees(seq, hash)) Deviations.Add((seq, hash));
+        if (!observed.Agrees(seq, hash))
+            Deviations.Add((seq, hash));
     }
 
     /// <summary>A digest was delivered that stands for the rows from <paramref name="from"/> to its own sequence.</summary>
     public void AddDigest(long from, Digest digest)
     {
-        if (!Extend(from, digest.Seq, digest: true)) return;
+        if (!Extend(from, digest.Seq, digest: true))
+            return;
         observed.Add(digest);
         // A client that has seen the beginning is told the counts of the whole; counts of fewer rows than it stands for hide some.
-        if (digest.Rows < digest.Seq - from + 1) DigestsShort++;
+        if (digest.Rows < digest.Seq - from + 1)
+            DigestsShort++;
     }
 
     private bool Extend(long from, long to, bool digest)
@@ -65,7 +69,8 @@ internal sealed class RoomDeliveries(ObservedRows.Room observed)
             _runs[^1] = last with { Packed = last.Packed + (count << 1) };
         else
             _runs.Add(new((uint)from, (count << 1) | (digest ? 1u : 0u)));
-        if (to > Cursor) Cursor = to;
+        if (to > Cursor)
+            Cursor = to;
         return true;
     }
 }

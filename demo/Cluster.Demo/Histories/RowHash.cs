@@ -31,8 +31,10 @@ internal static class RowHash
     private static ulong Add(ulong hash, ReadOnlySpan<char> text)
     {
         hash = Mix(hash ^ (ulong)text.Length);
-        foreach (var four in MemoryMarshal.Cast<char, ulong>(text)) hash = Mix(hash ^ four);
-        foreach (var rest in text[(text.Length & ~3)..]) hash = Mix(hash ^ rest);
+        foreach (var four in MemoryMarshal.Cast<char, ulong>(text))
+            hash = Mix(hash ^ four);
+        foreach (var rest in text[(text.Length & ~3)..])
+            hash = Mix(hash ^ rest);
         return hash;
     }
 

@@ -36,12 +36,14 @@ internal static class ChatFile
         var log = new ChatLog();
         for (var number = 1; reader.ReadLine() is { } line; number++)
         {
-            if (line.Length == 0) continue;
+            if (line.Length == 0)
+                continue;
             try
             {
                 AddLine(log, line);
             }
-            catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)
+            catch (Exception e)
+                when (e is JsonException or FormatException or InvalidOperationException or KeyNotFoundException)
             {
                 throw new CouldNotRunException($"{name}, line {number}: {e.Message}");
             }
@@ -62,12 +64,15 @@ internal static class ChatFile
             var other => throw new FormatException($"kind is '{other}'; it must be join, part, quit or say."),
         };
         var user = root.GetProperty("user").GetString();
-        if (string.IsNullOrEmpty(user)) throw new FormatException("user is empty; give a name.");
+        if (string.IsNullOrEmpty(user))
+            throw new FormatException("user is empty; give a name.");
         // A quit is of all rooms, whatever the line names.
         var room = kind == ChatKind.Quit ? "" : root.GetProperty("room").GetString();
-        if (kind != ChatKind.Quit && string.IsNullOrEmpty(room)) throw new FormatException($"room is empty; a {kind} needs one.");
+        if (kind != ChatKind.Quit && string.IsNullOrEmpty(room))
+            throw new FormatException($"room is empty; a {kind} needs one.");
         var length = kind == ChatKind.Say ? root.GetProperty("len").GetInt32() : 0;
-        if (length is < 0 or > TextCharsMax) throw new FormatException($"len is {length}; it must be 0 to {TextCharsMax}.");
+        if (length is < 0 or > TextCharsMax)
+            throw new FormatException($"len is {length}; it must be 0 to {TextCharsMax}.");
         log.Add(root.GetProperty("t").GetInt64(), kind, user, room, length);
     }
 }

@@ -33,7 +33,8 @@ internal sealed class ChatLog
         {
             var lookup = _numbers.GetAlternateLookup<ReadOnlySpan<char>>();
             ref var number = ref CollectionsMarshal.GetValueRefOrAddDefault(lookup, name, out var known);
-            if (known) return number;
+            if (known)
+                return number;
             number = Names.Count;
             Names.Add(name.ToString());
             return number;

@@ -15,7 +15,9 @@ internal sealed record ChatWindow(ChatLog Log, int First, int Count)
     {
         var left = log.Events.Count - skip;
         if (left <= 0)
-            throw new CouldNotRunException($"--skip is {skip}, but the input has {log.Events.Count} events; give a smaller --skip.");
+            throw new CouldNotRunException(
+                $"--skip is {skip}, but the input has {log.Events.Count} events; give a smaller --skip."
+            );
         return new(log, skip, events == 0 ? left : Math.Min(events, left));
     }
 
@@ -27,7 +29,8 @@ internal sealed record ChatWindow(ChatLog Log, int First, int Count)
         var room = log.Events.Count - skip - first.Count;
         if (windows > 1 && room < windows - 1)
             throw new CouldNotRunException(
-                $"--windows is {windows}, but {log.Events.Count - skip} events hold only {room + 1} different windows of {first.Count}; give fewer --events.");
+                $"--windows is {windows}, but {log.Events.Count - skip} events hold only {room + 1} different windows of {first.Count}; give fewer --events."
+            );
         var cut = new List<ChatWindow>(windows);
         for (var i = 0; i < windows; i++)
             cut.Add(first with { First = skip + (windows == 1 ? 0 : (int)((long)room * i / (windows - 1))) });
@@ -47,10 +50,14 @@ internal sealed record ChatWindow(ChatLog Log, int First, int Count)
                 members.Remove(e.User);
                 continue;
             }
-            if (!members.TryGetValue(e.User, out var rooms)) members[e.User] = rooms = [];
-            if (e.Kind == ChatKind.Part) rooms.Remove(e.Room);
-            else if (!rooms.Contains(e.Room)) rooms.Add(e.Room);
-            if (rooms.Count == 0) members.Remove(e.User);
+            if (!members.TryGetValue(e.User, out var rooms))
+                members[e.User] = rooms = [];
+            if (e.Kind == ChatKind.Part)
+                rooms.Remove(e.Room);
+            else if (!rooms.Contains(e.Room))
+                rooms.Add(e.Room);
+            if (rooms.Count == 0)
+                members.Remove(e.User);
         }
         return members;
     }

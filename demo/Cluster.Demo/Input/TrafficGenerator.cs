@@ -18,8 +18,22 @@ internal sealed class TrafficGenerator
     /// <summary>Share of messages at most so long.</summary>
     private static readonly (double Share, int Length)[] s_lengths =
     [
-        (0, 0), (.01, 2), (.05, 8), (.1, 14), (.2, 29), (.3, 39), (.4, 50), (.5, 61), (.6, 72), (.7, 83), (.8, 101), (.9, 138), (.95, 181),
-        (.99, 284), (.999, 414), (1, 467),
+        (0, 0),
+        (.01, 2),
+        (.05, 8),
+        (.1, 14),
+        (.2, 29),
+        (.3, 39),
+        (.4, 50),
+        (.5, 61),
+        (.6, 72),
+        (.7, 83),
+        (.8, 101),
+        (.9, 138),
+        (.95, 181),
+        (.99, 284),
+        (.999, 414),
+        (1, 467),
     ];
 
     /// <summary>Weights of the rooms' messages, in thousandths of all.</summary>
@@ -44,9 +58,12 @@ internal sealed class TrafficGenerator
     {
         while (_log.Events.Count < _count)
         {
-            if (_random.NextDouble() < 0.3) _time += 60 * _random.Next(1, 20);
-            if (_log.Events.Count >= _nextSplit) Split();
-            else Step();
+            if (_random.NextDouble() < 0.3)
+                _time += 60 * _random.Next(1, 20);
+            if (_log.Events.Count >= _nextSplit)
+                Split();
+            else
+                Step();
         }
         _log.Events.RemoveRange(_count, _log.Events.Count - _count);
         return _log;
@@ -56,15 +73,26 @@ internal sealed class TrafficGenerator
     {
         // Weights of actions, not of lines: one arrival is about three joins.
         var action = _random.NextDouble();
-        if (_present.Count < PresentMin || (action < 0.19 && _present.Count < PresentMax)) Arrive(_random.Next(UserCount));
-        else if (action < 0.31) Quit(AnyPresent());
-        else if (action < 0.42) Part(AnyPresent());
-        else Say(AnyPresent());
+        if (_present.Count < PresentMin || (action < 0.19 && _present.Count < PresentMax))
+            Arrive(_random.Next(UserCount));
+        else if (action < 0.31)
+            Quit(AnyPresent());
+        else if (action < 0.42)
+            Part(AnyPresent());
+        else
+            Say(AnyPresent());
     }
 
     private void Arrive(int user)
     {
-        var rooms = _random.NextDouble() switch { < 0.2 => 1, < 0.3 => 2, < 0.85 => 3, < 0.95 => 4, _ => _random.Next(5, s_roomWeights.Length) };
+        var rooms = _random.NextDouble() switch
+        {
+            < 0.2 => 1,
+            < 0.3 => 2,
+            < 0.85 => 3,
+            < 0.95 => 4,
+            _ => _random.Next(5, s_roomWeights.Length),
+        };
         if (_present.TryGetValue(user, out var known))
         {
             Line(ChatKind.Join, user, known[0]); // Joins of users already there are in real logs too.
@@ -74,7 +102,8 @@ internal sealed class TrafficGenerator
         while (joined.Count < rooms)
         {
             var room = _random.NextDouble() < 0.7 ? WeightedRoom() : _random.Next(s_roomWeights.Length);
-            if (joined.Contains(room)) continue;
+            if (joined.Contains(room))
+                continue;
             joined.Add(room);
             Line(ChatKind.Join, user, room);
         }
@@ -91,7 +120,8 @@ internal sealed class TrafficGenerator
         var rooms = _present[user];
         var room = rooms[_random.Next(rooms.Count)];
         rooms.Remove(room);
-        if (rooms.Count == 0) _present.Remove(user);
+        if (rooms.Count == 0)
+            _present.Remove(user);
         Line(ChatKind.Part, user, room);
     }
 
@@ -100,7 +130,8 @@ internal sealed class TrafficGenerator
         var rooms = _present[user];
         var best = rooms[0];
         var wanted = WeightedRoom();
-        if (rooms.Contains(wanted)) best = wanted;
+        if (rooms.Contains(wanted))
+            best = wanted;
         Line(ChatKind.Say, user, best, Length());
     }
 
@@ -110,10 +141,13 @@ internal sealed class TrafficGenerator
         _time += 60;
         var gone = new List<int>();
         foreach (var user in _present.Keys)
-            if (_random.NextDouble() < 0.6) gone.Add(user);
-        foreach (var user in gone) Quit(user);
+            if (_random.NextDouble() < 0.6)
+                gone.Add(user);
+        foreach (var user in gone)
+            Quit(user);
         _time += 60;
-        foreach (var user in gone) Arrive(user);
+        foreach (var user in gone)
+            Arrive(user);
         _time += 60;
     }
 
@@ -121,7 +155,8 @@ internal sealed class TrafficGenerator
     {
         var at = _random.Next(_present.Count);
         foreach (var user in _present.Keys)
-            if (at-- == 0) return user;
+            if (at-- == 0)
+                return user;
         throw new InvalidOperationException("Nobody is present.");
     }
 
@@ -129,7 +164,8 @@ internal sealed class TrafficGenerator
     {
         var at = _random.Next(1_000);
         for (var room = 0; room < s_roomWeights.Length; room++)
-            if ((at -= s_roomWeights[room]) < 0) return room;
+            if ((at -= s_roomWeights[room]) < 0)
+                return room;
         return 0;
     }
 
@@ -137,12 +173,19 @@ internal sealed class TrafficGenerator
     {
         var share = _random.NextDouble();
         var above = 1;
-        while (s_lengths[above].Share < share) above++;
+        while (s_lengths[above].Share < share)
+            above++;
         var (low, high) = (s_lengths[above - 1], s_lengths[above]);
-        return (int)Math.Round(low.Length + (high.Length - low.Length) * (share - low.Share) / (high.Share - low.Share));
+        return (int)
+            Math.Round(low.Length + (high.Length - low.Length) * (share - low.Share) / (high.Share - low.Share));
     }
 
-    private void Line(ChatKind kind, int user, int room, int length = 0) => _log.Add(
-        _time, kind, string.Create(CultureInfo.InvariantCulture, $"g{user:0000}"),
-        room < 0 ? "" : string.Create(CultureInfo.InvariantCulture, $"room-{room + 1}"), length);
+    private void Line(ChatKind kind, int user, int room, int length = 0) =>
+        _log.Add(
+            _time,
+            kind,
+            string.Create(CultureInfo.InvariantCulture, $"g{user:0000}"),
+            room < 0 ? "" : string.Create(CultureInfo.InvariantCulture, $"room-{room + 1}"),
+            length
+        );
 }

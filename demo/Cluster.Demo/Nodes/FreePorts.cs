@@ -15,10 +15,13 @@ internal static class FreePorts
     {
         var free = new List<int>(count);
         for (var port = first; port < first + Searched && free.Count < count; port++)
-            if (IsFree(port)) free.Add(port);
+            if (IsFree(port))
+                free.Add(port);
         return free.Count == count
             ? free
-            : throw new CouldNotRunException($"Only {free.Count} of {count} ports are free from {first} to {first + Searched - 1}; stop what listens there.");
+            : throw new CouldNotRunException(
+                $"Only {free.Count} of {count} ports are free from {first} to {first + Searched - 1}; stop what listens there."
+            );
     }
 
     private static bool IsFree(int port)

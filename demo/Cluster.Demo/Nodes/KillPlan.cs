@@ -17,14 +17,17 @@ internal sealed class KillPlan(NodeSet nodes, int victim, ReplayState state) : I
 
     public ValueTask BeforeEventAsync(int index, int count, CancellationToken stopping)
     {
-        if (_kill is null && index >= (int)(count * 0.4)) Kill();
-        else if (_restart is null && index >= (int)(count * 0.7)) _restart = RestartAsync(stopping);
+        if (_kill is null && index >= (int)(count * 0.4))
+            Kill();
+        else if (_restart is null && index >= (int)(count * 0.7))
+            _restart = RestartAsync(stopping);
         return ValueTask.CompletedTask;
     }
 
     public async Task FinishAsync(CancellationToken stopping)
     {
-        if (_kill is null) Kill();
+        if (_kill is null)
+            Kill();
         await (_restart ??= RestartAsync(stopping)).ConfigureAwait(false);
     }
 

@@ -34,7 +34,8 @@ internal sealed class NodeProcess : IAsyncDisposable
     /// <param name="arguments">Arguments of <c>dotnet</c>.</param>
     /// <param name="logFile">Takes what it prints, behind what is there.</param>
     /// <exception cref="CouldNotRunException">There is no such program.</exception>
-    public static NodeProcess Start(IEnumerable<string> arguments, string logFile) => Start("dotnet", arguments, logFile);
+    public static NodeProcess Start(IEnumerable<string> arguments, string logFile) =>
+        Start("dotnet", arguments, logFile);
 
     /// <summary>Starts a program.</summary>
     /// <param name="program">Its name on the path.</param>
@@ -44,10 +45,12 @@ internal sealed class NodeProcess : IAsyncDisposable
     public static NodeProcess Start(string program, IEnumerable<string> arguments, string logFile)
     {
         var start = new ProcessStartInfo(program) { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var argument in arguments) start.ArgumentList.Add(argument);
+        foreach (var argument in arguments)
+            start.ArgumentList.Add(argument);
         try
         {
-            var process = Process.Start(start) ?? throw new CouldNotRunException($"{program} did not start; install it.");
+            var process = Process.Start(start)
+                ?? throw new CouldNotRunException($"{program} did not start; install it.");
             return new(process, CopyAsync(process, logFile));
         }
         catch (System.ComponentModel.Win32Exception e)
@@ -60,7 +63,8 @@ internal sealed class NodeProcess : IAsyncDisposable
     public async Task KillAsync()
     {
         _ended = true;
-        if (!_process.HasExited) _process.Kill();
+        if (!_process.HasExited)
+            _process.Kill();
         await _process.WaitForExitAsync().ConfigureAwait(false);
         await _log.ConfigureAwait(false);
     }
@@ -69,7 +73,9 @@ internal sealed class NodeProcess : IAsyncDisposable
     public void Signal(int signal)
     {
         if (!_process.HasExited && SendSignal(_process.Id, signal) != 0 && !_process.HasExited)
-            throw new InvalidOperationException($"Signal {signal} to {_process.Id} failed with error {Marshal.GetLastPInvokeError()}.");
+            throw new InvalidOperationException(
+                $"Signal {signal} to {_process.Id} failed with error {Marshal.GetLastPInvokeError()}."
+            );
     }
 
     /// <summary>Waits for the process to end by itself.</summary>
@@ -95,7 +101,8 @@ internal sealed class NodeProcess : IAsyncDisposable
         _ended = true;
         // The child is not reaped before WaitForExit has seen its end, so the id cannot be another process's by now.
         Signal(SigTerm);
-        if (await WaitAsync(limit).ConfigureAwait(false) is { } code) return code;
+        if (await WaitAsync(limit).ConfigureAwait(false) is { } code)
+            return code;
         await KillAsync().ConfigureAwait(false);
         return null;
     }
@@ -103,7 +110,8 @@ internal sealed class NodeProcess : IAsyncDisposable
     /// <summary>Kills the process if nothing else has ended it.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (!_ended || !_process.HasExited) await KillAsync().ConfigureAwait(false);
+        if (!_ended || !_process.HasExited)
+            await KillAsync().ConfigureAwait(false);
         _process.Dispose();
     }
 
@@ -113,27 +121,32 @@ internal sealed class NodeProcess : IAsyncDisposable
         await using (file.ConfigureAwait(false))
         {
             var writing = new SemaphoreSlim(1);
-            await Task.WhenAll(CopyAsync(process.StandardOutput.BaseStream), CopyAsync(process.StandardError.BaseStream)).ConfigureAwait(false);
+            await Task.WhenAll(
+                    CopyAsync(process.StandardOutput.BaseStream),
+                    CopyAsync(process.StandardError.BaseStream)
+                )
+                .ConfigureAwait(false);
 
             async Task CopyAsync(Stream from)
             {
                 var (buffer, held, count) = (new byte[8_192], 0, 0);
                 do
                 {
-                    if (held == buffer.Length) Array.Resize(ref buffer, 2 * buffer.Length);
+                    if (held == buffer.Length)
+                        Array.Resize(ref buffer, 2 * buffer.Length);
                     count = await from.ReadAsync(buffer.AsMemory(held)).ConfigureAwait(false);
                     held += count;
                     // Whole lines only, or what is printed to the other stream would tear them.
                     var whole = count == 0 ? held : buffer.AsSpan(0, held).LastIndexOf((byte)'\n') + 1;
-                    if (whole == 0) continue;
+                    if (whole == 0)
+                        continue;
                     await writing.WaitAsync().ConfigureAwait(false);
                     await file.WriteAsync(buffer.AsMemory(0, whole)).ConfigureAwait(false);
                     await file.FlushAsync().ConfigureAwait(false); // Someone may be reading along.
                     writing.Release();
                     buffer.AsSpan(whole, held - whole).CopyTo(buffer);
                     held -= whole;
-                }
-                while (count > 0);
+                } while (count > 0);
             }
         }
     }

@@ -36,7 +36,10 @@ internal sealed class NodeSet : IAsyncDisposable
     /// <param name="more">Further arguments of each server.</param>
     public NodeSet(int count, string sample, string data, string? postgres = null, params string[] more)
     {
-        if (!File.Exists(sample)) throw new CouldNotRunException($"The sample server is not at {sample}; build src/Cluster.Sample, or start by demo.sh, which does.");
+        if (!File.Exists(sample))
+            throw new CouldNotRunException(
+                $"The sample server is not at {sample}; build src/Cluster.Sample, or start by demo.sh, which does."
+            );
         (_sample, _data, _postgres, _more) = (sample, data, postgres, more);
         var (clients, links) = (FreePorts.From(FirstClientPort, count), FreePorts.From(FirstLinkPort, count));
         _nodes = new Node[count];
@@ -70,7 +73,10 @@ internal sealed class NodeSet : IAsyncDisposable
         for (var i = 0; i < states.Length; i++)
         {
             var node = _nodes[i];
-            var state = node.State == NodeState.Up && node.Process!.HasExited ? "gone" : node.State.ToString().ToLowerInvariant();
+            var state =
+                node.State == NodeState.Up && node.Process!.HasExited
+                    ? "gone"
+                    : node.State.ToString().ToLowerInvariant();
             states[i] = $"{node.Address.Name} {state}";
         }
         return string.Join(", ", states);
@@ -81,7 +87,8 @@ internal sealed class NodeSet : IAsyncDisposable
     {
         var gone = new List<string>();
         foreach (var node in _nodes)
-            if (node.State == NodeState.Up && node.Process!.HasExited) gone.Add($"{node.Address.Name} exited with code {node.Process.ExitCode}");
+            if (node.State == NodeState.Up && node.Process!.HasExited)
+                gone.Add($"{node.Address.Name} exited with code {node.Process.ExitCode}");
         return gone.Count == 0 ? null : string.Join(", ", gone);
     }
 
@@ -89,7 +96,8 @@ internal sealed class NodeSet : IAsyncDisposable
     public async Task StartAllAsync(CancellationToken stopping)
     {
         for (var i = 0; i < _nodes.Length; i++)
-            if (_nodes[i].State is NodeState.Down or NodeState.Killed) await StartAsync(i, stopping).ConfigureAwait(false);
+            if (_nodes[i].State is NodeState.Down or NodeState.Killed)
+                await StartAsync(i, stopping).ConfigureAwait(false);
     }
 
     /// <summary>Waits until every node serves at least half its share of the rooms that are open: only then does a kill hit something.</summary>
@@ -101,9 +109,12 @@ internal sealed class NodeSet : IAsyncDisposable
         {
             var owned = await RoomShardsAsync(stopping).ConfigureAwait(false);
             var all = owned.Values.Sum();
-            if (all > 0 && _nodes.All(n => owned.GetValueOrDefault(n.Address.Name) >= all / (2 * _nodes.Length))) return;
+            if (all > 0 && _nodes.All(n => owned.GetValueOrDefault(n.Address.Name) >= all / (2 * _nodes.Length)))
+                return;
             if (Stopwatch.GetElapsedTime(started) > s_readyLimit)
-                throw new CouldNotRunException($"The rooms were not spread over the nodes within {s_readyLimit.TotalSeconds} s: {string.Join(", ", owned.Select(o => $"{o.Key} {o.Value}"))}.");
+                throw new CouldNotRunException(
+                    $"The rooms were not spread over the nodes within {s_readyLimit.TotalSeconds} s: {string.Join(", ", owned.Select(o => $"{o.Key} {o.Value}"))}."
+                );
             await Task.Delay(s_poll, stopping).ConfigureAwait(false);
         }
     }
@@ -121,33 +132,57 @@ internal sealed class NodeSet : IAsyncDisposable
         for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(s_poll, stopping).ConfigureAwait(false))
         {
             var owned = await RoomShardsAsync(stopping).ConfigureAwait(false);
-            if (owned.Count > 0 && !owned.ContainsKey(_nodes[index].Address.Name)) return;
-            if (Stopwatch.GetElapsedTime(started) > s_readyLimit) throw new CouldNotRunException($"{_nodes[index].Address.Name} still has rooms after {s_readyLimit.TotalSeconds} s.");
+            if (owned.Count > 0 && !owned.ContainsKey(_nodes[index].Address.Name))
+                return;
+            if (Stopwatch.GetElapsedTime(started) > s_readyLimit)
+                throw new CouldNotRunException(
+                    $"{_nodes[index].Address.Name} still has rooms after {s_readyLimit.TotalSeconds} s."
+                );
         }
     }
 
     private async Task OrderAsync(HttpMethod method, int index, CancellationToken stopping)
     {
         var node = _nodes[index].Address;
-        using var order = new HttpRequestMessage(method, new Uri(node.Clients, $"/cluster/nodes/{node.Name}/drain?user=operator"));
-        if (method == HttpMethod.Post) order.Content = new StringContent("{}", Encoding.UTF8, "application/json");
+        using var order = new HttpRequestMessage(
+            method,
+            new Uri(node.Clients, $"/cluster/nodes/{node.Name}/drain?user=operator")
+        );
+        if (method == HttpMethod.Post)
+            order.Content = new StringContent("{}", Encoding.UTF8, "application/json");
         using var answer = await _http.SendAsync(order, stopping).ConfigureAwait(false);
-        if (!answer.IsSuccessStatusCode) throw new CouldNotRunException($"{node.Name} refused an order: {await answer.Content.ReadAsStringAsync(stopping).ConfigureAwait(false)}");
+        if (!answer.IsSuccessStatusCode)
+            throw new CouldNotRunException(
+                $"{node.Name} refused an order: {await answer.Content.ReadAsStringAsync(stopping).ConfigureAwait(false)}"
+            );
     }
 
     /// <summary>Indices of the members that are up, the oldest first, as one of them says.</summary>
     public async Task<IReadOnlyList<int>> ByAgeAsync(CancellationToken stopping) =>
-        [.. (await IncarnationsAsync(stopping).ConfigureAwait(false)).Select(member => Array.FindIndex(_nodes, n => n.Address.Name == member.Name))];
+        [
+            .. (await IncarnationsAsync(stopping).ConfigureAwait(false)).Select(member =>
+                Array.FindIndex(_nodes, n => n.Address.Name == member.Name)
+            ),
+        ];
 
     /// <summary>The members that are up, the oldest first, as one of them says.</summary>
     public async Task<IReadOnlyList<(long Incarnation, string? Name)>> IncarnationsAsync(CancellationToken stopping)
     {
-        var witness = Array.Find(_nodes, n => n.State == NodeState.Up) ?? throw new CouldNotRunException("No node is up.");
-        using var status = JsonDocument.Parse(await _http.GetStringAsync(new Uri(witness.Address.Clients, "/cluster/status"), stopping).ConfigureAwait(false));
+        var witness = Array.Find(_nodes, n => n.State == NodeState.Up)
+            ?? throw new CouldNotRunException("No node is up.");
+        using var status = JsonDocument.Parse(
+            await _http
+                .GetStringAsync(new Uri(witness.Address.Clients, "/cluster/status"), stopping)
+                .ConfigureAwait(false)
+        );
         return
         [
-            .. status.RootElement.GetProperty("members").EnumerateArray().Where(m => m.GetProperty("status").GetString() == "up")
-                .Select(m => (m.GetProperty("incarnation").GetInt64(), m.GetProperty("name").GetString())).Order(),
+            .. status
+                .RootElement.GetProperty("members")
+                .EnumerateArray()
+                .Where(m => m.GetProperty("status").GetString() == "up")
+                .Select(m => (m.GetProperty("incarnation").GetInt64(), m.GetProperty("name").GetString()))
+                .Order(),
         ];
     }
 
@@ -157,9 +192,14 @@ internal sealed class NodeSet : IAsyncDisposable
         var witness = Array.Find(_nodes, n => n.State == NodeState.Up) ?? _nodes[0];
         try
         {
-            using var status = JsonDocument.Parse(await _http.GetStringAsync(new Uri(witness.Address.Clients, "/cluster/status"), stopping).ConfigureAwait(false));
+            using var status = JsonDocument.Parse(
+                await _http
+                    .GetStringAsync(new Uri(witness.Address.Clients, "/cluster/status"), stopping)
+                    .ConfigureAwait(false)
+            );
             foreach (var line in status.RootElement.GetProperty("shards").EnumerateArray())
-                if (line.GetProperty("type").GetString() == "room") owned[line.GetProperty("owner").GetString()!] = line.GetProperty("count").GetInt32();
+                if (line.GetProperty("type").GetString() == "room")
+                    owned[line.GetProperty("owner").GetString()!] = line.GetProperty("count").GetInt32();
         }
         catch (Exception e) when (IsNoAnswer(e, stopping))
         {
@@ -173,7 +213,8 @@ internal sealed class NodeSet : IAsyncDisposable
     public async Task StartAsync(int index, CancellationToken stopping)
     {
         var node = _nodes[index];
-        if (node.Process is { } old) await old.DisposeAsync().ConfigureAwait(false);
+        if (node.Process is { } old)
+            await old.DisposeAsync().ConfigureAwait(false);
         node.Process = NodeProcess.Start(Arguments(node.Address), LogFile(node));
         node.State = NodeState.Starting;
         await WaitUntilReadyAsync(node, stopping).ConfigureAwait(false);
@@ -187,9 +228,13 @@ internal sealed class NodeSet : IAsyncDisposable
         while (!await IsReadyAsync(node, stopping).ConfigureAwait(false))
         {
             if (node.Process!.HasExited)
-                throw new CouldNotRunException($"{node.Address.Name} exited with code {node.Process.ExitCode} before it was ready. {LastLine(log)}");
+                throw new CouldNotRunException(
+                    $"{node.Address.Name} exited with code {node.Process.ExitCode} before it was ready. {LastLine(log)}"
+                );
             if (Stopwatch.GetElapsedTime(started) > s_readyLimit)
-                throw new CouldNotRunException($"{node.Address.Name} was not ready within {s_readyLimit.TotalSeconds} s. {LastLine(log)}");
+                throw new CouldNotRunException(
+                    $"{node.Address.Name} was not ready within {s_readyLimit.TotalSeconds} s. {LastLine(log)}"
+                );
             await Task.Delay(s_poll, stopping).ConfigureAwait(false);
         }
     }
@@ -214,7 +259,8 @@ internal sealed class NodeSet : IAsyncDisposable
     {
         var node = _nodes[index];
         node.Process!.Signal(SigCont);
-        while (!(await ByAgeAsync(stopping).ConfigureAwait(false)).Contains(index)) await Task.Delay(s_poll, stopping).ConfigureAwait(false);
+        while (!(await ByAgeAsync(stopping).ConfigureAwait(false)).Contains(index))
+            await Task.Delay(s_poll, stopping).ConfigureAwait(false);
         await WaitUntilReadyAsync(node, stopping).ConfigureAwait(false);
         node.State = NodeState.Up;
     }
@@ -224,7 +270,8 @@ internal sealed class NodeSet : IAsyncDisposable
     public async Task<string?> StopAsync(int index)
     {
         var node = _nodes[index];
-        if (node.Process is not { } process || node.State is NodeState.Down or NodeState.Killed) return null;
+        if (node.Process is not { } process || node.State is NodeState.Down or NodeState.Killed)
+            return null;
         node.State = NodeState.Stopping;
         var code = await process.StopAsync(s_stopLimit).ConfigureAwait(false);
         node.State = NodeState.Down;
@@ -242,7 +289,8 @@ internal sealed class NodeSet : IAsyncDisposable
     {
         var faults = new List<string>();
         for (var i = _nodes.Length - 1; i >= 0; i--)
-            if (await StopAsync(i).ConfigureAwait(false) is { } fault) faults.Add(fault);
+            if (await StopAsync(i).ConfigureAwait(false) is { } fault)
+                faults.Add(fault);
         return faults;
     }
 
@@ -253,8 +301,11 @@ internal sealed class NodeSet : IAsyncDisposable
         {
             try
             {
-                var status = await _http.GetStringAsync(new Uri(node.Address.Clients, "/cluster/status")).ConfigureAwait(false);
-                await File.WriteAllTextAsync(Path.Combine(_data, $"{node.Address.Name}.status.json"), status).ConfigureAwait(false);
+                var status = await _http
+                    .GetStringAsync(new Uri(node.Address.Clients, "/cluster/status"))
+                    .ConfigureAwait(false);
+                await File.WriteAllTextAsync(Path.Combine(_data, $"{node.Address.Name}.status.json"), status)
+                    .ConfigureAwait(false);
             }
             catch (Exception e) when (e is IOException || IsNoAnswer(e, CancellationToken.None))
             {
@@ -266,7 +317,8 @@ internal sealed class NodeSet : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         foreach (var node in _nodes)
-            if (node.Process is { } process) await process.DisposeAsync().ConfigureAwait(false);
+            if (node.Process is { } process)
+                await process.DisposeAsync().ConfigureAwait(false);
         _http.Dispose();
     }
 
@@ -275,15 +327,28 @@ internal sealed class NodeSet : IAsyncDisposable
     private IEnumerable<string> Arguments(NodeAddress address)
     {
         var names = new List<string>();
-        foreach (var node in _nodes) names.Add(node.Address.Name);
+        foreach (var node in _nodes)
+            names.Add(node.Address.Name);
         return
         [
-            _sample, "--urls", address.Clients.GetLeftPart(UriPartial.Authority),
-            "--Cluster:Node:Name", address.Name,
-            "--Cluster:Node:Link", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{address.LinkPort}"),
-            "--Cluster:Node:Clients", address.Clients.GetLeftPart(UriPartial.Authority),
-            "--Cluster:Hosts", string.Join(',', names),
-            _postgres is null ? "--Cluster:Store:Sqlite" : "--Cluster:Store:Postgres", _postgres ?? StoreFile, "--Cluster:Data", _data, "--Cluster:Secret", _secret, .. _more,
+            _sample,
+            "--urls",
+            address.Clients.GetLeftPart(UriPartial.Authority),
+            "--Cluster:Node:Name",
+            address.Name,
+            "--Cluster:Node:Link",
+            string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{address.LinkPort}"),
+            "--Cluster:Node:Clients",
+            address.Clients.GetLeftPart(UriPartial.Authority),
+            "--Cluster:Hosts",
+            string.Join(',', names),
+            _postgres is null ? "--Cluster:Store:Sqlite" : "--Cluster:Store:Postgres",
+            _postgres ?? StoreFile,
+            "--Cluster:Data",
+            _data,
+            "--Cluster:Secret",
+            _secret,
+            .. _more,
         ];
     }
 
@@ -291,7 +356,9 @@ internal sealed class NodeSet : IAsyncDisposable
     {
         try
         {
-            using var answer = await _http.GetAsync(new Uri(node.Address.Clients, "/health/ready"), stopping).ConfigureAwait(false);
+            using var answer = await _http
+                .GetAsync(new Uri(node.Address.Clients, "/health/ready"), stopping)
+                .ConfigureAwait(false);
             return answer.StatusCode == HttpStatusCode.OK;
         }
         catch (Exception e) when (IsNoAnswer(e, stopping))
@@ -302,16 +369,20 @@ internal sealed class NodeSet : IAsyncDisposable
 
     /// <remarks>A connection that ends just as it was made comes out of the client as the socket's own exception.</remarks>
     private static bool IsNoAnswer(Exception e, CancellationToken stopping) =>
-        e is HttpRequestException or SocketException || (e is TaskCanceledException && !stopping.IsCancellationRequested);
+        e is HttpRequestException or SocketException
+        || (e is TaskCanceledException && !stopping.IsCancellationRequested);
 
     private static string LastLine(string log)
     {
         var last = "Its log is empty.";
         try
         {
-            using var reader = new StreamReader(new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+            using var reader = new StreamReader(
+                new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite)
+            );
             while (reader.ReadLine() is { } line)
-                if (line.Length > 0) last = $"Its log ends: {line.Trim()}";
+                if (line.Length > 0)
+                    last = $"Its log ends: {line.Trim()}";
         }
         catch (IOException e)
         {

@@ -18,8 +18,8 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
     public async Task JoinMembersAsync()
     {
         foreach (var (user, rooms) in window.MembersAtStart())
-            foreach (var room in rooms)
-                await IssueAsync(new ChatEvent(0, ChatKind.Join, user, room, 0)).ConfigureAwait(false);
+        foreach (var room in rooms)
+            await IssueAsync(new ChatEvent(0, ChatKind.Join, user, room, 0)).ConfigureAwait(false);
         await WhenDoneAsync().ConfigureAwait(false);
     }
 
@@ -32,7 +32,8 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
         for (var i = 0; i < window.Count; i++)
         {
             await plan.BeforeEventAsync(i, window.Count, state.Stopping).ConfigureAwait(false);
-            if (pace.DelayBefore(i) is { Ticks: > 0 } delay) await Task.Delay(delay, state.Stopping).ConfigureAwait(false);
+            if (pace.DelayBefore(i) is { Ticks: > 0 } delay)
+                await Task.Delay(delay, state.Stopping).ConfigureAwait(false);
             await IssueAsync(window.Log.Events[window.First + i]).ConfigureAwait(false);
         }
         await plan.FinishAsync(state.Stopping).ConfigureAwait(false);
@@ -54,7 +55,8 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
     public Task CloseAsync()
     {
         var closes = new List<Task>(_users.Count);
-        foreach (var user in _users.Values) closes.Add(user.CloseAsync());
+        foreach (var user in _users.Values)
+            closes.Add(user.CloseAsync());
         return Task.WhenAll(closes);
     }
 
@@ -68,7 +70,8 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
 
     private async Task WhenDoneAsync()
     {
-        while (state.Done < state.Issued) await Task.Delay(s_poll, state.Stopping).ConfigureAwait(false);
+        while (state.Done < state.Issued)
+            await Task.Delay(s_poll, state.Stopping).ConfigureAwait(false);
     }
 
     /// <summary>Says when an event is due. Times are precise to the minute, so a minute's events are spread over it.</summary>
@@ -81,12 +84,14 @@ internal sealed class ChatReplay(ChatWindow window, ReplayState state)
 
         public TimeSpan DelayBefore(int index)
         {
-            if (speed == 0) return TimeSpan.Zero;
+            if (speed == 0)
+                return TimeSpan.Zero;
             var time = TimeOf(index);
             if (index >= _minuteTo)
             {
                 (_minuteFrom, _minuteTo) = (index, index + 1);
-                while (_minuteTo < window.Count && TimeOf(_minuteTo) == time) _minuteTo++;
+                while (_minuteTo < window.Count && TimeOf(_minuteTo) == time)
+                    _minuteTo++;
             }
             var within = 60.0 * (index - _minuteFrom) / (_minuteTo - _minuteFrom);
             return TimeSpan.FromSeconds((time - _first + within) / speed) - Stopwatch.GetElapsedTime(_started);

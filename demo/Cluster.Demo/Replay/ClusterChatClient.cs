@@ -21,7 +21,13 @@ internal sealed class ClusterChatClient : IChatClient
     /// <param name="history">Takes what it is delivered.</param>
     /// <param name="delivered">Told the number of delivered items, for the progress line.</param>
     /// <param name="silenceLimit">Silence after which a node is given up; null: the client's default.</param>
-    public ClusterChatClient(string user, IReadOnlyList<Uri> hosts, ClientHistory history, Action<int> delivered, TimeSpan? silenceLimit = null)
+    public ClusterChatClient(
+        string user,
+        IReadOnlyList<Uri> hosts,
+        ClientHistory history,
+        Action<int> delivered,
+        TimeSpan? silenceLimit = null
+    )
     {
         (_history, _delivered) = (history, delivered);
         var options = new ClusterClientOptions { Hosts = hosts, User = user };
@@ -38,11 +44,13 @@ internal sealed class ClusterChatClient : IChatClient
 
     public Task ConnectAsync(CancellationToken stopping) => _client.ConnectAsync(stopping);
 
-    public async Task<long> JoinAsync(string room, CancellationToken stopping) => (await _client.JoinAsync(room, stopping).ConfigureAwait(false)).Seq;
+    public async Task<long> JoinAsync(string room, CancellationToken stopping) =>
+        (await _client.JoinAsync(room, stopping).ConfigureAwait(false)).Seq;
 
     public Task<long> LeaveAsync(string room, CancellationToken stopping) => _client.LeaveAsync(room, stopping);
 
-    public Task<long> SayAsync(string room, string text, CancellationToken stopping) => _client.SayAsync(room, text, stopping);
+    public Task<long> SayAsync(string room, string text, CancellationToken stopping) =>
+        _client.SayAsync(room, text, stopping);
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();
 
@@ -51,28 +59,38 @@ internal sealed class ClusterChatClient : IChatClient
         for (var i = 0; i < batch.Items.Count; i++)
         {
             var item = batch.Items[i];
-            if (item.Kind == RoomItemKind.Digest) _history.DeliverDigest(batch.Room, item.From, new(item.Seq, item.JoinedCount, item.LeftCount, item.Members));
-            else _history.DeliverItem(batch.Room, KindOf(item.Kind), item.Seq, item.User, item.Text);
+            if (item.Kind == RoomItemKind.Digest)
+                _history.DeliverDigest(
+                    batch.Room,
+                    item.From,
+                    new(item.Seq, item.JoinedCount, item.LeftCount, item.Members)
+                );
+            else
+                _history.DeliverItem(batch.Room, KindOf(item.Kind), item.Seq, item.User, item.Text);
         }
         _delivered(batch.Items.Count);
     }
 
     private void Follow(ConnectionChange change)
     {
-        if (change is ConnectionChange.Lost) _breaks[_welcomes] = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
-        if (change is not ConnectionChange.Connected welcome) return;
-        if (_node.Length > 0 && _node != welcome.Node) _movedNode = true;
+        if (change is ConnectionChange.Lost)
+            _breaks[_welcomes] = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+        if (change is not ConnectionChange.Connected welcome)
+            return;
+        if (_node.Length > 0 && _node != welcome.Node)
+            _movedNode = true;
         _node = welcome.Node;
         _welcomes++; // Raised on one loop only.
     }
 
-    private static RowKind KindOf(RoomItemKind kind) => kind switch
-    {
-        RoomItemKind.Created => RowKind.Created,
-        RoomItemKind.Joined => RowKind.Joined,
-        RoomItemKind.Left => RowKind.Left,
-        RoomItemKind.Message => RowKind.Message,
-        RoomItemKind.Did => RowKind.Succession,
-        _ => RowKind.Unknown,
-    };
+    private static RowKind KindOf(RoomItemKind kind) =>
+        kind switch
+        {
+            RoomItemKind.Created => RowKind.Created,
+            RoomItemKind.Joined => RowKind.Joined,
+            RoomItemKind.Left => RowKind.Left,
+            RoomItemKind.Message => RowKind.Message,
+            RoomItemKind.Did => RowKind.Succession,
+            _ => RowKind.Unknown,
+        };
 }

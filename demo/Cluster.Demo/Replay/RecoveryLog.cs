@@ -35,14 +35,16 @@ internal sealed class RecoveryLog
     {
         get
         {
-            lock (_lock) return _longest;
+            lock (_lock)
+                return _longest;
         }
     }
 
     /// <summary>A node is being taken away, is being started, or takes its share again: now.</summary>
     public void Fault(long timestamp)
     {
-        lock (_lock) _faults.Add(timestamp);
+        lock (_lock)
+            _faults.Add(timestamp);
     }
 
     /// <summary>A command was answered.</summary>
@@ -55,14 +57,18 @@ internal sealed class RecoveryLog
         var whole = Stopwatch.GetElapsedTime(sent, answered);
         lock (_lock)
         {
-            if (whole > WaitMax) _longest = _longest with { AboveBar = _longest.AboveBar + 1 };
-            if (whole.TotalMilliseconds > _longest.Ms) _longest = _longest with { Ms = whole.TotalMilliseconds, What = InWords(command, whole) };
+            if (whole > WaitMax)
+                _longest = _longest with { AboveBar = _longest.AboveBar + 1 };
+            if (whole.TotalMilliseconds > _longest.Ms)
+                _longest = _longest with { Ms = whole.TotalMilliseconds, What = InWords(command, whole) };
             foreach (var fault in _faults)
             {
-                if (answered < fault || (sent > fault && Stopwatch.GetElapsedTime(fault, sent) > s_counted)) continue;
+                if (answered < fault || (sent > fault && Stopwatch.GetElapsedTime(fault, sent) > s_counted))
+                    continue;
                 var wait = Stopwatch.GetElapsedTime(Math.Max(sent, fault), answered);
                 _max = Math.Max(_max, wait.TotalMilliseconds);
-                if (moved || wait > s_felt) _felt.Add(wait.TotalMilliseconds);
+                if (moved || wait > s_felt)
+                    _felt.Add(wait.TotalMilliseconds);
                 return; // The first fault that it met is the one it waited for longest.
             }
         }
@@ -80,9 +86,11 @@ internal sealed class RecoveryLog
     }
 
     // By the clock of the nodes' logs, where one looks next; a command is told of as soon as it is answered.
-    private static string InWords(ReplayCommand command, TimeSpan wait) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{command.Verb} of {command.User} in {command.Room}, sent at {DateTimeOffset.UtcNow - wait:HH:mm:ss.fff} UTC");
+    private static string InWords(ReplayCommand command, TimeSpan wait) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{command.Verb} of {command.User} in {command.Room}, sent at {DateTimeOffset.UtcNow - wait:HH:mm:ss.fff} UTC"
+        );
 
     /// <summary>The value that a share of the sorted values does not exceed; 0 of none.</summary>
     public static double Quantile(IReadOnlyList<double> sorted, double share) =>

@@ -54,7 +54,8 @@ internal sealed class ReplayState(ChatClientFactory clients, CancellationToken s
     {
         get
         {
-            lock (_lock) return [.. _histories];
+            lock (_lock)
+                return [.. _histories];
         }
     }
 
@@ -62,7 +63,8 @@ internal sealed class ReplayState(ChatClientFactory clients, CancellationToken s
     {
         get
         {
-            lock (_lock) return [.. _errors];
+            lock (_lock)
+                return [.. _errors];
         }
     }
 
@@ -96,18 +98,23 @@ internal sealed class ReplayState(ChatClientFactory clients, CancellationToken s
     /// <summary>How many clients a node was the last to welcome.</summary>
     public int ConnectedTo(string node)
     {
-        lock (_lock) return _open.Count(client => client.Node == node);
+        lock (_lock)
+            return _open.Count(client => client.Node == node);
     }
 
     public void ClientClosed(IChatClient client)
     {
-        lock (_lock) _open.Remove(client);
+        lock (_lock)
+            _open.Remove(client);
         Interlocked.Decrement(ref _connected);
-        if (client.MovedNode) Interlocked.Increment(ref _failedOver);
+        if (client.MovedNode)
+            Interlocked.Increment(ref _failedOver);
     }
 
     public long NextMessageNumber() => Interlocked.Increment(ref _messages);
+
     public void CountImpliedJoin() => Interlocked.Increment(ref _impliedJoins);
+
     public void CountIgnored() => Interlocked.Increment(ref _ignored);
 
     public void CountAnswer(long sent, bool moved, ReplayCommand command)
@@ -120,6 +127,7 @@ internal sealed class ReplayState(ChatClientFactory clients, CancellationToken s
     {
         Interlocked.Increment(ref _clientErrors);
         lock (_lock)
-            if (_errors.Count < ErrorsMax) _errors.Add($"{what}: {error.GetType().Name}: {error.Message}");
+            if (_errors.Count < ErrorsMax)
+                _errors.Add($"{what}: {error.GetType().Name}: {error.Message}");
     }
 }

@@ -22,7 +22,9 @@ internal sealed class ReplayUser
     private readonly string _name;
     private readonly IReadOnlyList<string> _roomNames;
     private readonly ReplayState _state;
-    private readonly Channel<ChatEvent> _events = Channel.CreateUnbounded<ChatEvent>(new() { SingleReader = true, SingleWriter = true });
+    private readonly Channel<ChatEvent> _events = Channel.CreateUnbounded<ChatEvent>(
+        new() { SingleReader = true, SingleWriter = true }
+    );
     private readonly HashSet<int> _rooms = [];
     private readonly SemaphoreSlim _says = new(SaysMax);
     private readonly Task _loop;
@@ -39,7 +41,8 @@ internal sealed class ReplayUser
     public void Post(ChatEvent e) => _events.Writer.TryWrite(e);
 
     /// <summary>Whether all that the user's present client should have been delivered has arrived.</summary>
-    public bool ReachedHeads(IReadOnlyDictionary<string, long> heads) => _client is null || _history!.ReachedHeads(heads);
+    public bool ReachedHeads(IReadOnlyDictionary<string, long> heads) =>
+        _client is null || _history!.ReachedHeads(heads);
 
     /// <summary>Ends the user without leaving its rooms. To be called when its events are done, or the replay was stopped.</summary>
     public async Task CloseAsync()
@@ -56,7 +59,8 @@ internal sealed class ReplayUser
             await foreach (var e in _events.Reader.ReadAllAsync(_state.Stopping).ConfigureAwait(false))
             {
                 // A say ends its event itself when it is answered.
-                if (await ActAsync(e).ConfigureAwait(false)) _state.EndEvent();
+                if (await ActAsync(e).ConfigureAwait(false))
+                    _state.EndEvent();
             }
         }
         catch (OperationCanceledException) when (_state.Stopping.IsCancellationRequested)
@@ -88,10 +92,16 @@ internal sealed class ReplayUser
                 {
                     _state.CountImpliedJoin();
                     await JoinAsync(e.Room).ConfigureAwait(false);
-                    if (!_rooms.Contains(e.Room)) return true; // The failed join is counted as an error.
+                    if (!_rooms.Contains(e.Room))
+                        return true; // The failed join is counted as an error.
                 }
                 await _says.WaitAsync(_state.Stopping).ConfigureAwait(false);
-                _ = SayAsync(_client!, _history!, _roomNames[e.Room], MessageText.Of(_state.NextMessageNumber(), e.Length));
+                _ = SayAsync(
+                    _client!,
+                    _history!,
+                    _roomNames[e.Room],
+                    MessageText.Of(_state.NextMessageNumber(), e.Length)
+                );
                 return false;
             default:
                 throw new UnreachableException($"No rule for {e.Kind}.");
@@ -118,9 +128,11 @@ internal sealed class ReplayUser
         catch (Exception e)
         {
             _history?.JoinUnanswered(_roomNames[room]);
-            if (_state.Stopping.IsCancellationRequested) throw;
+            if (_state.Stopping.IsCancellationRequested)
+                throw;
             _state.CountError($"{_name} joins {_roomNames[room]}", e);
-            if (_rooms.Count == 0) await CloseClientAsync().ConfigureAwait(false); // It may never have connected: start afresh.
+            if (_rooms.Count == 0)
+                await CloseClientAsync().ConfigureAwait(false); // It may never have connected: start afresh.
         }
     }
 
@@ -138,7 +150,8 @@ internal sealed class ReplayUser
         }
         catch (Exception e)
         {
-            if (!_state.Stopping.IsCancellationRequested) _state.CountError($"{_name} says in {room}", e);
+            if (!_state.Stopping.IsCancellationRequested)
+                _state.CountError($"{_name} says in {room}", e);
         }
         finally
         {
@@ -152,7 +165,8 @@ internal sealed class ReplayUser
         var left = new List<int>(_rooms);
         left.Sort();
         var ends = await LeaveAsync(left).ConfigureAwait(false);
-        for (var i = 0; i < SaysMax; i++) await _says.WaitAsync(_state.Stopping).ConfigureAwait(false);
+        for (var i = 0; i < SaysMax; i++)
+            await _says.WaitAsync(_state.Stopping).ConfigureAwait(false);
         _says.Release(SaysMax);
         await ReachAsync(ends).ConfigureAwait(false);
         await CloseClientAsync().ConfigureAwait(false);
@@ -161,7 +175,8 @@ internal sealed class ReplayUser
     private async Task<(string Room, long Seq)[]> LeaveAsync(IReadOnlyList<int> rooms)
     {
         var leaves = new Task<(string, long)>[rooms.Count];
-        for (var i = 0; i < leaves.Length; i++) leaves[i] = LeaveAsync(rooms[i]);
+        for (var i = 0; i < leaves.Length; i++)
+            leaves[i] = LeaveAsync(rooms[i]);
         return await Task.WhenAll(leaves).ConfigureAwait(false);
     }
 
@@ -183,7 +198,8 @@ internal sealed class ReplayUser
         catch (Exception e)
         {
             history.LeaveUnanswered(name);
-            if (_state.Stopping.IsCancellationRequested) throw;
+            if (_state.Stopping.IsCancellationRequested)
+                throw;
             _state.CountError($"{_name} leaves {name}", e);
             return (name, 0);
         }
@@ -200,7 +216,8 @@ internal sealed class ReplayUser
 
     private async Task CloseClientAsync()
     {
-        if (_client is not { } client) return;
+        if (_client is not { } client)
+            return;
         (_client, _history) = (null, null);
         _rooms.Clear();
         await client.DisposeAsync().ConfigureAwait(false);

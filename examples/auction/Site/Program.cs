@@ -14,11 +14,12 @@ return await ClusterHost.RunAsync(args, args =>
     builder.Services.AddDataProtection().PersistKeysToCluster();
     builder.Services.AddClusterGateway();
     builder.Services.AddSingleton<IEntityPolicy<Lot, LotCommand, LotEvent>, LotPolicy>();
-    builder.Services.AddAkka("auction", akka => akka
-        .WithClusterNode(builder.Configuration.GetSection("Cluster"))
-        .WithPresence()
-        .WithChatRooms()
-        .WithEntities("lot", new LotRules(builder.Configuration.GetValue<TimeSpan>("SoldAfter"))));
+    builder.Services.AddAkka("auction", akka =>
+        akka.WithClusterNode(builder.Configuration.GetSection("Cluster"))
+            .WithPresence()
+            .WithChatRooms()
+            .WithEntities("lot", new LotRules(builder.Configuration.GetValue<TimeSpan>("SoldAfter")))
+    );
 
     var app = builder.Build();
     app.UseFileServer();

@@ -14,11 +14,14 @@ return await ClusterHost.RunAsync(args, args =>
     builder.Services.AddDataProtection().PersistKeysToCluster();
     builder.Services.AddClusterGateway();
     builder.Services.AddSingleton<IChatClient, Parrot>(); // Register your model's client here.
-    builder.Services.AddAkka("chat", akka => akka
-        .WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms().WithAssistant("parrot"));
+    builder.Services.AddAkka("chat", akka =>
+        akka.WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms().WithAssistant("parrot")
+    );
 
     var app = builder.Build();
-    app.Lifetime.ApplicationStarted.Register(() => app.Services.GetRequiredService<IChatRooms>().JoinAsync("lobby", "parrot"));
+    app.Lifetime.ApplicationStarted.Register(() =>
+        app.Services.GetRequiredService<IChatRooms>().JoinAsync("lobby", "parrot")
+    );
     app.MapStaticAssets();
     app.MapFallbackToFile("index.html");
     app.MapClusterGateway("/ws");

@@ -17,7 +17,11 @@ internal sealed class MirrorAuthority : IDisposable
     public MirrorAuthority(DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = Request($"ActorCluster mirror {RandomNumberGenerator.GetHexString(8)}", key, X509KeyUsageFlags.KeyCertSign);
+        var request = Request(
+            $"ActorCluster mirror {RandomNumberGenerator.GetHexString(8)}",
+            key,
+            X509KeyUsageFlags.KeyCertSign
+        );
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(0));
         _root = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(ValidYears));
     }
@@ -25,7 +29,8 @@ internal sealed class MirrorAuthority : IDisposable
     public string Certificate => $"{_root.ExportCertificatePem()}\n";
 
     /// <summary>For etcd, Patroni and PostgreSQL, as server and as client.</summary>
-    public (string Certificate, string Key) ForHost(IPAddress address) => Issue(address, $"{address}", [s_server, s_client]);
+    public (string Certificate, string Key) ForHost(IPAddress address) =>
+        Issue(address, $"{address}", [s_server, s_client]);
 
     /// <summary>For browsers. It is no client certificate, so the node cannot command etcd or Patroni.</summary>
     public (string Certificate, string Key) ForSite(IPAddress address, string site) => Issue(address, site, [s_server]);
@@ -46,10 +51,13 @@ internal sealed class MirrorAuthority : IDisposable
         var request = Request($"{address}", key, X509KeyUsageFlags.DigitalSignature); // libpq 14 looks for an address in the subject.
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(address);
-        if (name != $"{address}") names.AddDnsName(name);
+        if (name != $"{address}")
+            names.AddDnsName(name);
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(purposes, critical: false));
-        request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(_root, true, false));
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(_root, true, false)
+        );
         using var issued = request.Create(_root, _root.NotBefore, _root.NotAfter, RandomNumberGenerator.GetBytes(16));
         return ($"{issued.ExportCertificatePem()}\n", $"{key.ExportPkcs8PrivateKeyPem()}\n");
     }

@@ -13,8 +13,16 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
 
     private static readonly string[] s_ofServers =
     [
-        "patroni.yml", "create.sql", "copy.sh", "actorcluster-patroni.service", "keepalived.conf", "actorcluster-address.service",
-        "node.env", "node.conf", "postgres", "actorcluster@.service",
+        "patroni.yml",
+        "create.sql",
+        "copy.sh",
+        "actorcluster-patroni.service",
+        "keepalived.conf",
+        "actorcluster-address.service",
+        "node.env",
+        "node.conf",
+        "postgres",
+        "actorcluster@.service",
     ];
 
     private readonly (string Certificate, string Key) _web = authority.ForSite(plan.Address, plan.Site);
@@ -42,15 +50,21 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
             ["name"] = host.Name,
             ["host"] = $"{host.Address}",
             ["other"] = $"{plan.Servers.First(server => server != host).Address}",
-            ["peers"] = string.Join(',', plan.Hosts.Where(peer => peer != host).Select(peer => $"https://{peer.Address}:2379")),
+            ["peers"] = string.Join(
+                ',',
+                plan.Hosts.Where(peer => peer != host).Select(peer => $"https://{peer.Address}:2379")
+            ),
         };
         var files = (host == plan.Witness ? s_ofAll : [.. s_ofAll, .. s_ofServers]).ToDictionary(
-            name => name, name => Placeholder().Replace(Template(name), match => values[match.Groups[1].Value]));
+            name => name,
+            name => Placeholder().Replace(Template(name), match => values[match.Groups[1].Value])
+        );
         var own = authority.ForHost(host.Address);
         files["ca.crt"] = authority.Certificate;
         files["host.crt"] = own.Certificate;
         files["host.key"] = own.Key;
-        if (host == plan.Witness) return files;
+        if (host == plan.Witness)
+            return files;
         files["web.crt"] = _web.Certificate;
         files["web.key"] = _web.Key;
         files["secret"] = secret;

@@ -23,19 +23,30 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
     /// <exception cref="RefusalException">What is wrong.</exception>
     public static MirrorPlan Parse(IEnumerable<string> servers, string witness, string address, string? site)
     {
-        var named = servers.SelectMany(text => CommaList.Split(text))
-            .Select((text, i) => HostOf("--servers", text, $"server{i + 1}")).ToList();
-        if (named.Count != 2) throw new RefusalException($"--servers names {named.Count}; a mirror has two: --servers 10.0.0.1,10.0.0.2");
+        var named = servers
+            .SelectMany(text => CommaList.Split(text))
+            .Select((text, i) => HostOf("--servers", text, $"server{i + 1}"))
+            .ToList();
+        if (named.Count != 2)
+            throw new RefusalException($"--servers names {named.Count}; a mirror has two: --servers 10.0.0.1,10.0.0.2");
         var shared = AddressOf("--address", address);
-        var plan = new MirrorPlan(named, HostOf("--witness", witness, "witness"), shared, site is null ? $"{shared}" : SiteOf(site));
+        var plan = new MirrorPlan(
+            named,
+            HostOf("--witness", witness, "witness"),
+            shared,
+            site is null ? $"{shared}" : SiteOf(site)
+        );
         if (Twice(plan.Hosts.Select(host => $"{host.Address}").Append($"{shared}")) is { } repeated)
-            throw new RefusalException($"{repeated} is named twice. A mirror needs three machines, and an address that none of them has.");
+            throw new RefusalException(
+                $"{repeated} is named twice. A mirror needs three machines, and an address that none of them has."
+            );
         return Twice(plan.Hosts.Select(host => host.Name)) is { } name
             ? throw new RefusalException($"two hosts are called {name}. Give each its own name.")
             : plan;
     }
 
-    private static string? Twice(IEnumerable<string> texts) => texts.CountBy(text => text).FirstOrDefault(text => text.Value > 1).Key;
+    private static string? Twice(IEnumerable<string> texts) =>
+        texts.CountBy(text => text).FirstOrDefault(text => text.Value > 1).Key;
 
     private static MirrorHost HostOf(string flag, string text, string otherwise)
     {
@@ -51,16 +62,32 @@ internal sealed record MirrorPlan(IReadOnlyList<MirrorHost> Servers, MirrorHost 
 
     /// <summary>Only the usual form: .NET would read <c>10.1</c> as 10.0.0.1, and <c>010</c> as 8.</summary>
     private static IPAddress AddressOf(string flag, string text) =>
-        text.Split('/')[0].Trim() is var plain && IPAddress.TryParse(plain, out var address) && $"{address}" == plain
-        && address.AddressFamily == AddressFamily.InterNetwork && address.GetAddressBytes()[0] is > 0 and < 224
+        text.Split('/')[0].Trim() is var plain
+        && IPAddress.TryParse(plain, out var address)
+        && $"{address}" == plain
+        && address.AddressFamily == AddressFamily.InterNetwork
+        && address.GetAddressBytes()[0] is > 0 and < 224
             ? address
             : throw new RefusalException(
-                $"{flag} has '{text}'; give a host's IPv4 address, such as 10.0.0.1. A mirror does not depend on DNS.");
+                $"{flag} has '{text}'; give a host's IPv4 address, such as 10.0.0.1. A mirror does not depend on DNS."
+            );
 
     private static string SiteOf(string text) =>
         Uri.TryCreate(
-            text.Contains("://", StringComparison.Ordinal) ? text.Trim() : $"https://{text.Trim()}", UriKind.Absolute, out var url)
-        && url is { Scheme: "https", HostNameType: UriHostNameType.Dns, IsDefaultPort: true, PathAndQuery: "/", UserInfo: "" }
+            text.Contains("://", StringComparison.Ordinal) ? text.Trim() : $"https://{text.Trim()}",
+            UriKind.Absolute,
+            out var url
+        )
+        && url
+            is {
+                Scheme: "https",
+                HostNameType: UriHostNameType.Dns,
+                IsDefaultPort: true,
+                PathAndQuery: "/",
+                UserInfo: ""
+            }
             ? url.IdnHost
-            : throw new RefusalException($"--site is '{text}'; give a DNS name without a port or a path, such as chat.example.com.");
+            : throw new RefusalException(
+                $"--site is '{text}'; give a DNS name without a port or a path, such as chat.example.com."
+            );
 }

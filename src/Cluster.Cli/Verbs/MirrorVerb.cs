@@ -8,7 +8,10 @@ namespace ActorCluster.Cli.Verbs;
 /// <summary>Writes the configuration of a mirror. It contacts no machine.</summary>
 internal static class MirrorVerb
 {
-    private static readonly Argument<string> s_folder = new("FOLDER") { Description = "A new folder, which gets one for each host." };
+    private static readonly Argument<string> s_folder = new("FOLDER")
+    {
+        Description = "A new folder, which gets one for each host.",
+    };
 
     private static readonly Option<string[]> s_servers = new("--servers")
     {
@@ -17,7 +20,11 @@ internal static class MirrorVerb
         AllowMultipleArgumentsPerToken = true,
     };
 
-    private static readonly Option<string> s_witness = new("--witness") { Description = "The third machine.", Required = true };
+    private static readonly Option<string> s_witness = new("--witness")
+    {
+        Description = "The third machine.",
+        Required = true,
+    };
 
     private static readonly Option<string> s_address = new("--address")
     {
@@ -25,14 +32,28 @@ internal static class MirrorVerb
         Required = true,
     };
 
-    private static readonly Option<string> s_site = new("--site") { Description = "The DNS name of that address, if it has one." };
-    private static readonly Option<string> s_secret = new("--secret-file") { Description = "Holds the secret of an existing cluster." };
+    private static readonly Option<string> s_site = new("--site")
+    {
+        Description = "The DNS name of that address, if it has one.",
+    };
+    private static readonly Option<string> s_secret = new("--secret-file")
+    {
+        Description = "Holds the secret of an existing cluster.",
+    };
 
     public static Command Make()
     {
-        var verb = new Command("mirror", "Writes the configuration for two servers that mirror the database, and their witness.")
+        var verb = new Command(
+            "mirror",
+            "Writes the configuration for two servers that mirror the database, and their witness."
+        )
         {
-            s_folder, s_servers, s_witness, s_address, s_site, s_secret,
+            s_folder,
+            s_servers,
+            s_witness,
+            s_address,
+            s_site,
+            s_secret,
         };
         verb.SetAction(Run);
         return verb;
@@ -41,9 +62,14 @@ internal static class MirrorVerb
     private static void Run(ParseResult given)
     {
         var plan = MirrorPlan.Parse(
-            given.GetRequiredValue(s_servers), given.GetRequiredValue(s_witness), given.GetRequiredValue(s_address),
-            given.GetValue(s_site));
-        var secret = given.GetValue(s_secret) is { } file ? SecretFiles.Read("--secret-file", file) : MirrorFiles.NewSecret();
+            given.GetRequiredValue(s_servers),
+            given.GetRequiredValue(s_witness),
+            given.GetRequiredValue(s_address),
+            given.GetValue(s_site)
+        );
+        var secret = given.GetValue(s_secret) is { } file
+            ? SecretFiles.Read("--secret-file", file)
+            : MirrorFiles.NewSecret();
         var folder = given.GetRequiredValue(s_folder);
         try
         {
@@ -54,30 +80,37 @@ internal static class MirrorVerb
             throw new RefusalException($"{folder} cannot be written: {cause.Message}");
         }
 
-        var hosts = Output.List(plan.Hosts.Select(host => new JsonObject
-        {
-            ["name"] = host.Name,
-            ["address"] = $"{host.Address}",
-            ["folder"] = Path.Combine(folder, host.Name),
-        }));
-        Output.Of(given).Show(new JsonObject { ["url"] = $"https://{plan.Site}", ["hosts"] = hosts }, people =>
-        {
-            people.Table("hosts", hosts);
-            people.Line("Copy each folder to its host, and run there as root: sh install.sh");
-            people.Line($"Keep {folder} safe. It has the passwords and keys, which a replaced host needs again.");
-        });
+        var hosts = Output.List(
+            plan.Hosts.Select(host => new JsonObject
+            {
+                ["name"] = host.Name,
+                ["address"] = $"{host.Address}",
+                ["folder"] = Path.Combine(folder, host.Name),
+            })
+        );
+        Output
+            .Of(given)
+            .Show(new JsonObject { ["url"] = $"https://{plan.Site}", ["hosts"] = hosts }, people =>
+            {
+                people.Table("hosts", hosts);
+                people.Line("Copy each folder to its host, and run there as root: sh install.sh");
+                people.Line($"Keep {folder} safe. It has the passwords and keys, which a replaced host needs again.");
+            });
     }
 
     private static void Write(MirrorPlan plan, string secret, string folder)
     {
         if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
-            throw new RefusalException($"{folder} is not empty. Name a new folder: each run makes new passwords and keys.");
+            throw new RefusalException(
+                $"{folder} is not empty. Name a new folder: each run makes new passwords and keys."
+            );
         using var authority = new MirrorAuthority(DateTimeOffset.UtcNow);
         var files = new MirrorFiles(plan, authority, secret);
         foreach (var host in plan.Hosts)
         {
             var own = PrivateFolder.Create(Path.Combine(folder, host.Name));
-            foreach (var (name, text) in files.Of(host)) File.WriteAllText(Path.Combine(own, name), text);
+            foreach (var (name, text) in files.Of(host))
+                File.WriteAllText(Path.Combine(own, name), text);
         }
     }
 }

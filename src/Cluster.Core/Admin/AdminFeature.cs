@@ -17,8 +17,14 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("audit", 1, store => [AuditTable.Statement(store)]),
-        new("secret", 1, store => [$"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)"]),
-        new("keys", 1, store => [$"CREATE TABLE IF NOT EXISTS {store.Table(KeyTable)}(number BIGINT PRIMARY KEY, data TEXT NOT NULL)"]),
+        new("secret", 1, store =>
+            [
+                $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",
+            ]
+        ),
+        new("keys", 1, store =>
+            [$"CREATE TABLE IF NOT EXISTS {store.Table(KeyTable)}(number BIGINT PRIMARY KEY, data TEXT NOT NULL)"]
+        ),
     ];
 
     private const string SecretTable = "ac_secret";
@@ -35,7 +41,10 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {
         var table = node.Store.Table(SecretTable);
-        await db.RunAsync($"INSERT INTO {table} VALUES(1, @secret) ON CONFLICT DO NOTHING", ("secret", RandomNumberGenerator.GetHexString(64)))
+        await db.RunAsync(
+                $"INSERT INTO {table} VALUES(1, @secret) ON CONFLICT DO NOTHING",
+                ("secret", RandomNumberGenerator.GetHexString(64))
+            )
             .ConfigureAwait(false);
         _shared = (string)(await db.AskAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
         return null;

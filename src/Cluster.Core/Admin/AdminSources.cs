@@ -11,4 +11,10 @@ namespace ActorCluster.Admin;
 /// <param name="Diagnostics">Its findings and shard counts.</param>
 /// <param name="Links">What the links between zones can carry.</param>
 /// <param name="Options">All its options, for the support bundle.</param>
-internal sealed record AdminSources(NodeState Node, ControllerRegistry Controllers, DiagnosticsFeature Diagnostics, ZoneLinks Links, object Options);
+internal sealed record AdminSources(
+    NodeState Node,
+    ControllerRegistry Controllers,
+    DiagnosticsFeature Diagnostics,
+    ZoneLinks Links,
+    object Options
+);

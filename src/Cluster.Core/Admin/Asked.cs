@@ -10,25 +10,43 @@ internal sealed record Asked(IReadOnlyDictionary<string, string?> Values)
 
     /// <summary>Empty where it is not given.</summary>
     public string this[string name] =>
-        (Values.GetValueOrDefault(name)?.Trim() ?? "") is var text && !text.Contains('\0', StringComparison.Ordinal) ? text : throw new ArgumentException($"{name} is no text.");
+        (Values.GetValueOrDefault(name)?.Trim() ?? "") is var text && !text.Contains('\0', StringComparison.Ordinal)
+            ? text
+            : throw new ArgumentException($"{name} is no text.");
 
-    public string Needed(string name) => this[name] is { Length: > 0 } text ? text : throw new ArgumentException($"{name} is missing.");
+    public string Needed(string name) =>
+        this[name] is { Length: > 0 } text ? text : throw new ArgumentException($"{name} is missing.");
 
     public long? Number(string name, long most) =>
         this[name].Length == 0 ? null
-        : long.TryParse(TypedValues.Ungrouped(this[name]), NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most ? number
+        : long.TryParse(
+            TypedValues.Ungrouped(this[name]),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+        && number <= most
+            ? number
         : throw new ArgumentException($"{name} is '{this[name]}'; give 0 to {most}.");
 
     /// <summary>A number of seconds, or a time with a unit.</summary>
     public TimeSpan? Time(string name, TimeSpan most) =>
-        TypedValues.Duration(this[name]) is not { } time ? Number(name, (long)most.TotalSeconds) is { } seconds ? TimeSpan.FromSeconds(seconds) : null
-        : time <= most ? time
-        : throw new ArgumentException($"{name} is '{this[name]}'; give up to {most.TotalDays} days.");
+        TypedValues.Duration(this[name]) is not { } time
+            ? Number(name, (long)most.TotalSeconds) is { } seconds
+                ? TimeSpan.FromSeconds(seconds)
+                : null
+            : time <= most
+                ? time
+                : throw new ArgumentException($"{name} is '{this[name]}'; give up to {most.TotalDays} days.");
 
-    public Guid Id(string name) => Guid.TryParse(Needed(name), out var id) ? id : throw new ArgumentException($"{name} is '{this[name]}'; give a job's whole id.");
+    public Guid Id(string name) =>
+        Guid.TryParse(Needed(name), out var id)
+            ? id
+            : throw new ArgumentException($"{name} is '{this[name]}'; give a job's whole id.");
 
     public T Choice<T>(string name)
-        where T : struct, Enum => Enum.TryParse<T>(string.Concat(Needed(name).Where(char.IsLetter)), ignoreCase: true, out var choice)
-        ? choice
-        : throw new ArgumentException($"{name} is '{this[name]}'; give {string.Join(" or ", Enum.GetNames<T>())}.");
+        where T : struct, Enum =>
+        Enum.TryParse<T>(string.Concat(Needed(name).Where(char.IsLetter)), ignoreCase: true, out var choice)
+            ? choice
+            : throw new ArgumentException($"{name} is '{this[name]}'; give {string.Join(" or ", Enum.GetNames<T>())}.");
 }

@@ -12,31 +12,39 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
 
     private readonly string _table = store.Table(Name);
 
-    public static string Statement(StoreAddress store) => $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-            id TEXT PRIMARY KEY, at BIGINT NOT NULL, who TEXT NOT NULL, node TEXT NOT NULL, what TEXT NOT NULL, outcome TEXT NOT NULL, UNIQUE(at, id))
-        """;
+    public static string Statement(StoreAddress store) =>
+        $"""
+            CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                id TEXT PRIMARY KEY, at BIGINT NOT NULL, who TEXT NOT NULL, node TEXT NOT NULL, what TEXT NOT NULL, outcome TEXT NOT NULL, UNIQUE(at, id))
+            """;
 
     /// <summary>A second time it changes the outcome alone.</summary>
-    public Task WriteAsync(Guid id, string who, string node, string what, string outcome) => db.RunAllAsync(
-    [
-        new(
-            $"INSERT INTO {_table} VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome) ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome",
-            ("id", $"{id}"), ("who", OneLine.Of(who)), ("node", node), ("what", OneLine.Of(what)), ("outcome", OneLine.Of(outcome))),
-        new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})"),
-    ]);
+    public Task WriteAsync(Guid id, string who, string node, string what, string outcome) =>
+        db.RunAllAsync([
+            new(
+                $"INSERT INTO {_table} VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome) ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome",
+                ("id", $"{id}"),
+                ("who", OneLine.Of(who)),
+                ("node", node),
+                ("what", OneLine.Of(what)),
+                ("outcome", OneLine.Of(outcome))
+            ),
+            new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})"),
+        ]);
 
     public async Task<JsonArray> NewestAsync(int most) =>
-    [
-        .. await db.ReadAsync(
-            row => new JsonObject
-            {
-                ["at"] = Shown.Time(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0))),
-                ["who"] = row.GetString(1),
-                ["through"] = row.GetString(2),
-                ["what"] = row.GetString(3),
-                ["outcome"] = row.GetString(4),
-            },
-            $"SELECT at, who, node, what, outcome FROM {_table} ORDER BY at DESC, id DESC LIMIT {most}").ConfigureAwait(false),
-    ];
+        [
+            .. await db.ReadAsync(
+                    row => new JsonObject
+                    {
+                        ["at"] = Shown.Time(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0))),
+                        ["who"] = row.GetString(1),
+                        ["through"] = row.GetString(2),
+                        ["what"] = row.GetString(3),
+                        ["outcome"] = row.GetString(4),
+                    },
+                    $"SELECT at, who, node, what, outcome FROM {_table} ORDER BY at DESC, id DESC LIMIT {most}"
+                )
+                .ConfigureAwait(false),
+        ];
 }

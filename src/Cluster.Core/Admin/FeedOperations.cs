@@ -16,27 +16,28 @@ internal sealed class FeedOperations(NodeState node)
 
     private readonly StuckTable _table = new(node.Store);
 
-    public async Task<JsonObject> ViewAsync(StoreSession db, int most) => new()
-    {
-        ["handlers"] = Shown.Table(
-            await HandlerState.ReadAllAsync(db, node.Store).ConfigureAwait(false),
-            handler => new()
-            {
-                ["handler"] = handler.Name,
-                ["node"] = HolderOf(handler)?.Name ?? "",
-                ["since"] = Shown.Time(handler.Since),
-            }),
-        ["stuck"] = Shown.Table(await _table.OldestAsync(db, most).ConfigureAwait(false), stuck => new()
+    public async Task<JsonObject> ViewAsync(StoreSession db, int most) =>
+        new()
         {
-            ["handler"] = stuck.Handler,
-            ["room"] = stuck.Event.Room,
-            ["seq"] = stuck.Event.Seq,
-            ["event"] = $"{stuck.Event.Id}",
-            ["since"] = Shown.Time(stuck.Event.Since),
-            ["attempts"] = stuck.Event.Attempts,
-            ["cause"] = stuck.Event.Cause,
-        }),
-    };
+            ["handlers"] = Shown.Table(await HandlerState.ReadAllAsync(db, node.Store).ConfigureAwait(false), handler =>
+                new()
+                {
+                    ["handler"] = handler.Name,
+                    ["node"] = HolderOf(handler)?.Name ?? "",
+                    ["since"] = Shown.Time(handler.Since),
+                }
+            ),
+            ["stuck"] = Shown.Table(await _table.OldestAsync(db, most).ConfigureAwait(false), stuck => new()
+                {
+                    ["handler"] = stuck.Handler,
+                    ["room"] = stuck.Event.Room,
+                    ["seq"] = stuck.Event.Seq,
+                    ["event"] = $"{stuck.Event.Id}",
+                    ["since"] = Shown.Time(stuck.Event.Since),
+                    ["attempts"] = stuck.Event.Attempts,
+                    ["cause"] = stuck.Event.Cause,
+                }),
+        };
 
     /// <summary>Its words for the audit log, and the action itself, not yet begun.</summary>
     /// <param name="request"><see cref="StuckRequest.Retry"/> or <see cref="StuckRequest.Skip"/>.</param>
@@ -46,9 +47,13 @@ internal sealed class FeedOperations(NodeState node)
     {
         var handler = asked.Needed("handler").ToLowerInvariant();
         var typed = asked.Needed("event");
-        var text = typed.StartsWith(WebhookIdPrefix, StringComparison.Ordinal) ? typed[WebhookIdPrefix.Length..] : typed;
+        var text = typed.StartsWith(WebhookIdPrefix, StringComparison.Ordinal)
+            ? typed[WebhookIdPrefix.Length..]
+            : typed;
         if (!Guid.TryParse(text, out var id))
-            throw new ArgumentException($"event is '{typed}'; give the event's whole id, as 'actorcluster feed' shows it.");
+            throw new ArgumentException(
+                $"event is '{typed}'; give the event's whole id, as 'actorcluster feed' shows it."
+            );
         return ($"{request} event {id} of feed handler {handler}", () => RequestAsync(request, handler, id));
     }
 
@@ -59,10 +64,15 @@ internal sealed class FeedOperations(NodeState node)
     /// <exception cref="ArgumentException">There is no such handler.</exception>
     private async Task<string?> WhyUnreachableAsync(string name)
     {
-        var known = await node.AdminLine.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store)).ConfigureAwait(false);
-        var handler = known.Find(one => one.Name == name) ?? throw new ArgumentException(
-            $"There is no feed handler '{name}'; there are {string.Join(", ", known.Select(one => one.Name).DefaultIfEmpty("none"))}.");
-        if (HolderOf(handler) is not { } holder) return $"Feed handler {name} runs on no node at the moment.";
+        var known = await node
+            .AdminLine.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store))
+            .ConfigureAwait(false);
+        var handler = known.Find(one => one.Name == name)
+            ?? throw new ArgumentException(
+                $"There is no feed handler '{name}'; there are {string.Join(", ", known.Select(one => one.Name).DefaultIfEmpty("none"))}."
+            );
+        if (HolderOf(handler) is not { } holder)
+            return $"Feed handler {name} runs on no node at the moment.";
         return holder.Has(FeedFeature.Capability)
             ? null
             : $"Feed handler {name} runs on {holder.Name}, which has 0.2.1 and cannot retry or skip. Update that node, or run: "
@@ -72,7 +82,8 @@ internal sealed class FeedOperations(NodeState node)
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)
     {
         var line = node.AdminLine;
-        if (await WhyUnreachableAsync(handler).ConfigureAwait(false) is { } why) return new(false, why);
+        if (await WhyUnreachableAsync(handler).ConfigureAwait(false) is { } why)
+            return new(false, why);
         if (await line.ReadAsync(db => _table.FindAsync(db, handler, id)).ConfigureAwait(false) is not { } stuck)
             return new(false, $"Event {id} is not among the stuck events of {handler}.");
 
@@ -82,18 +93,30 @@ internal sealed class FeedOperations(NodeState node)
 
         var began = Stopwatch.GetTimestamp();
         string? answer;
-        while ((answer = await line.ReadAsync(db => _table.RequestOfAsync(db, handler, id)).ConfigureAwait(false)) == request)
+        while (
+            (answer = await line.ReadAsync(db => _table.RequestOfAsync(db, handler, id)).ConfigureAwait(false))
+            == request
+        )
         {
-            if (Stopwatch.GetElapsedTime(began) > s_answersWithin && await SetAsync(request, StuckRequest.None).ConfigureAwait(false))
-                return new(false, $"The request is withdrawn, as the node that runs {handler} does not answer. Try again.");
+            if (
+                Stopwatch.GetElapsedTime(began) > s_answersWithin
+                && await SetAsync(request, StuckRequest.None).ConfigureAwait(false)
+            )
+                return new(
+                    false,
+                    $"The request is withdrawn, as the node that runs {handler} does not answer. Try again."
+                );
             await Task.Delay(s_lookEvery).ConfigureAwait(false);
         }
 
-        if (request == StuckRequest.Retry) return new(true, answer is null ? $"{named} is no longer stuck." : $"{named} is tried again now.");
-        if (answer != StuckRequest.Skipped) return new(false, $"{named} was no longer stuck, and is not skipped.");
+        if (request == StuckRequest.Retry)
+            return new(true, answer is null ? $"{named} is no longer stuck." : $"{named} is tried again now.");
+        if (answer != StuckRequest.Skipped)
+            return new(false, $"{named} was no longer stuck, and is not skipped.");
         await line.TransactAsync(db => _table.DeleteSkippedAsync(db, handler, id)).ConfigureAwait(false);
         return new(true, $"{named} is skipped, and the later events of its room follow.");
 
-        Task<bool> SetAsync(string from, string to) => line.WriteAsync(db => _table.TrySetAsync(db, handler, id, from, to));
+        Task<bool> SetAsync(string from, string to) =>
+            line.WriteAsync(db => _table.TrySetAsync(db, handler, id, from, to));
     }
 }

@@ -13,28 +13,48 @@ internal static class RetiredNode
     public static async Task<Outcome> ForgetAsync(StoreSession db, StoreAddress store, string name)
     {
         var incarnations = store.Table("ac_life");
-        if (await db.CountAsync($"SELECT count(*) FROM {incarnations} WHERE lower(name) = lower(@name) AND state <> 'Out'", ("name", name)).ConfigureAwait(false) > 0)
+        if (
+            await db.CountAsync(
+                    $"SELECT count(*) FROM {incarnations} WHERE lower(name) = lower(@name) AND state <> 'Out'",
+                    ("name", name)
+                )
+                .ConfigureAwait(false) > 0
+        )
             return new(false, $"{name} is a member. Stop it first.");
 
         var found = await db.RunAsync(
-            $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'", ("name", name)).ConfigureAwait(false);
+                $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'",
+                ("name", name)
+            )
+            .ConfigureAwait(false);
         found += await db.RunAsync(
-            $"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)", ("name", name)).ConfigureAwait(false);
+                $"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)",
+                ("name", name)
+            )
+            .ConfigureAwait(false);
         var settings = new SettingTable(store, db);
         // Twice: the first reset takes back an operator's value, the second the one that the node had brought.
         for (var layer = 0; layer < 2; layer++)
         {
             var keys = KeysOf(await settings.ReadAsync().ConfigureAwait(false), name);
-            if (keys.Count > 0) await settings.OrderAsync(_ => keys.Select(key => new KeyValuePair<string, string?>(key, null))).ConfigureAwait(false);
+            if (keys.Count > 0)
+                await settings
+                    .OrderAsync(_ => keys.Select(key => new KeyValuePair<string, string?>(key, null)))
+                    .ConfigureAwait(false);
             found += keys.Count;
         }
 
-        return found > 0 ? new(true, $"{name} is forgotten.") : new(false, $"Nothing is known of a node called {name}.");
+        return found > 0
+            ? new(true, $"{name} is forgotten.")
+            : new(false, $"Nothing is known of a node called {name}.");
     }
 
     private static List<string> KeysOf(LiveSettings live, string name) =>
-    [
-        .. live.Options.Pins.Where(pin => pin.Value.Equals(name, StringComparison.OrdinalIgnoreCase)).Select(pin => LiveOptions.PinKey(pin.Key))
-            .Append(LiveOptions.ModeKey(name)).Where(live.IsSet),
-    ];
+        [
+            .. live
+                .Options.Pins.Where(pin => pin.Value.Equals(name, StringComparison.OrdinalIgnoreCase))
+                .Select(pin => LiveOptions.PinKey(pin.Key))
+                .Append(LiveOptions.ModeKey(name))
+                .Where(live.IsSet),
+        ];
 }

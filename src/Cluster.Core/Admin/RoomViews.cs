@@ -17,8 +17,13 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
 
     private readonly string _find = asked["find"].Length == 0 ? "" : NameForm.Of(asked["find"]);
 
-    private readonly string _node = asked["node"].Length == 0 ? ""
-        : node.Membership!.Snapshot.Incarnations.FirstOrDefault(row => row.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase))?.Name ?? throw new ArgumentException($"There is no node {asked["node"]}.");
+    private readonly string _node =
+        asked["node"].Length == 0
+            ? ""
+            : node.Membership!.Snapshot.Incarnations.FirstOrDefault(row =>
+                row.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase)
+            )?.Name
+                ?? throw new ArgumentException($"There is no node {asked["node"]}.");
 
     /// <summary>Those with members. Who talks to whom in private is no operator's business, so conversations are left out.</summary>
     public async Task<JsonObject> RoomsAsync()
@@ -26,24 +31,38 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
         var homes = await new HomeTable(node.Store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false);
         var (limit, at) = (_node.Length > 0 ? LookedAtMax : most + 1, node.Store.Sql.Position);
         var read = await db.ReadAsync(
-            row => (Id: row.GetString(0), Members: row.GetInt64(1), Shard: ChatRoomRegion.ShardOf(RoomJournal.RoomOf(row.GetString(0)))),
-            $"""
-            SELECT room, count(nullif(since, 0)) FROM {node.Store.Table(RoomSchema.Members)}
-            WHERE room > @after AND (room LIKE 'room/%' OR room LIKE 'private/%') AND {at}(lower(substr(room, {at}(room, '/') + 1)), lower(@find)) > 0
-            GROUP BY room ORDER BY room LIMIT {limit}
-            """,
-            ("after", asked["after"]), ("find", _find)).ConfigureAwait(false);
+                row =>
+                    (
+                        Id: row.GetString(0),
+                        Members: row.GetInt64(1),
+                        Shard: ChatRoomRegion.ShardOf(RoomJournal.RoomOf(row.GetString(0)))
+                    ),
+                $"""
+                SELECT room, count(nullif(since, 0)) FROM {node.Store.Table(RoomSchema.Members)}
+                WHERE room > @after AND (room LIKE 'room/%' OR room LIKE 'private/%') AND {at}(lower(substr(room, {at}(room, '/') + 1)), lower(@find)) > 0
+                GROUP BY room ORDER BY room LIMIT {limit}
+                """,
+                ("after", asked["after"]),
+                ("find", _find)
+            )
+            .ConfigureAwait(false);
         var page = read.Where(room => IsAsked(homes.GetValueOrDefault(room.Shard))).Take(most + 1).ToList();
         return new()
         {
-            ["rooms"] = Shown.Table(page.Take(most), room => With(homes.GetValueOrDefault(room.Shard), new()
-            {
-                ["room"] = room.Id.Split('/', 2)[1],
-                ["kind"] = $"{RoomKey.KindOf(RoomJournal.RoomOf(room.Id))}".ToLowerInvariant(),
-                ["members"] = room.Members,
-                ["shard"] = int.Parse(room.Shard, CultureInfo.InvariantCulture),
-            })),
-            ["next"] = page.Count > most ? page[most - 1].Id : read.Count == limit ? read[^1].Id : "",
+            ["rooms"] = Shown.Table(page.Take(most), room => With(
+                    homes.GetValueOrDefault(room.Shard),
+                    new()
+                    {
+                        ["room"] = room.Id.Split('/', 2)[1],
+                        ["kind"] = $"{RoomKey.KindOf(RoomJournal.RoomOf(room.Id))}".ToLowerInvariant(),
+                        ["members"] = room.Members,
+                        ["shard"] = int.Parse(room.Shard, CultureInfo.InvariantCulture),
+                    }
+                )),
+            ["next"] =
+                page.Count > most ? page[most - 1].Id
+                : read.Count == limit ? read[^1].Id
+                : "",
         };
     }
 
@@ -53,27 +72,45 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
         var homes = await new HomeTable(node.Store, db, HomeTable.Conference).ReadAsync().ConfigureAwait(false);
         var table = new MediaRoomTable(node.Store, db);
         var view = new PlacementView(
-            [.. await table.NodesAsync().ConfigureAwait(false)], await table.RoomsAsync().ConfigureAwait(false), links, node.Clock.GetUtcNow());
-        var page = view.Rooms
-            .Where(room => room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase)
-                && string.CompareOrdinal(room.Conference, asked["after"]) > 0)
+            [.. await table.NodesAsync().ConfigureAwait(false)],
+            await table.RoomsAsync().ConfigureAwait(false),
+            links,
+            node.Clock.GetUtcNow()
+        );
+        var page = view
+            .Rooms.Where(room =>
+                room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase)
+                && string.CompareOrdinal(room.Conference, asked["after"]) > 0
+            )
             .Where(room => IsAsked(HomeOf(room)) || room.Parts.Any(part => part.Node == _node))
-            .OrderBy(room => room.Conference, StringComparer.Ordinal).Take(most + 1).ToList();
+            .OrderBy(room => room.Conference, StringComparer.Ordinal)
+            .Take(most + 1)
+            .ToList();
         return new()
         {
-            ["conferences"] = Shown.Table(page.Take(most), room => With(HomeOf(room), new()
-            {
-                ["conference"] = room.Conference,
-                ["expected"] = room.People,
-                ["mostPeople"] = room.MostPeople,
-            })),
+            ["conferences"] = Shown.Table(page.Take(most), room => With(
+                    HomeOf(room),
+                    new()
+                    {
+                        ["conference"] = room.Conference,
+                        ["expected"] = room.People,
+                        ["mostPeople"] = room.MostPeople,
+                    }
+                )),
             ["servers"] = MediaViews.Servers(page.Take(most), view),
             ["links"] = MediaViews.Links(view),
             ["next"] = page.Count > most ? page[most - 1].Conference : "",
         };
 
         Home HomeOf(MediaRoom room) =>
-            new(room.Conference, room.Node, room.IncarnationId, room.Reason, homes.GetValueOrDefault(room.Conference)?.Before ?? "", room.PlacedAt);
+            new(
+                room.Conference,
+                room.Node,
+                room.IncarnationId,
+                room.Reason,
+                homes.GetValueOrDefault(room.Conference)?.Before ?? "",
+                room.PlacedAt
+            );
     }
 
     private bool IsAsked(Home? home) => _node.Length == 0 || (IsThere(home) && home!.Node == _node);

@@ -32,8 +32,13 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         {
             await Task.Delay(s_lookEvery, cancel).ConfigureAwait(false);
             var erasure = await FindErasureAsync(user, cancel).ConfigureAwait(false)
-                ?? throw new ChatRoomException("The database has lost the request. Call again.", mayHaveTakenEffect: true, isTransient: true);
-            if (erasure.IsDone) return erasure;
+                ?? throw new ChatRoomException(
+                    "The database has lost the request. Call again.",
+                    mayHaveTakenEffect: true,
+                    isTransient: true
+                );
+            if (erasure.IsDone)
+                return erasure;
         }
     }
 
@@ -46,34 +51,50 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     /// <exception cref="HostException">The same, while it was being read.</exception>
     public Task<Outcome> ExportAsync(string who, string user, Stream target, CancellationToken cancel) =>
-        audit.RunAsync(who, $"export user {ChatNames.User(user)}", () => WriteAsync(user, target, cancel), outcome => outcome);
+        audit.RunAsync(
+            who,
+            $"export user {ChatNames.User(user)}",
+            () => WriteAsync(user, target, cancel),
+            outcome => outcome
+        );
 
     /// <summary>Its words for the audit log, and the request, not yet stored.</summary>
-    public (string What, Func<Task<Outcome>> Act) Erase(string user) => ($"erase user {ChatNames.User(user)}", async () =>
-    {
-        await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
-        await node.AdminLine.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
-        return new Outcome(true, $"The erasure of {user} has begun, and continues on another node if this one fails.");
-    }
-    );
+    public (string What, Func<Task<Outcome>> Act) Erase(string user) =>
+        ($"erase user {ChatNames.User(user)}", async () =>
+        {
+            await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
+            await node.AdminLine.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
+            return new Outcome(
+                true,
+                $"The erasure of {user} has begun, and continues on another node if this one fails."
+            );
+        });
 
     /// <exception cref="UnknownUserException">Nothing is stored of the id.</exception>
     /// <exception cref="HostException">The database is unavailable.</exception>
     public async Task RequireKnownAsync(string user, CancellationToken cancel)
     {
         var traces = new UserTraces(node.Store, new StoreReader(node.Store, connectionsMax: 1), user);
-        var isStored = await HostException.OfStoreAsync(() => traces.AnyAsync(cancel)).WaitAsync(cancel).ConfigureAwait(false);
-        if (isStored || await IsOnlineAsync(user).ConfigureAwait(false)) return;
+        var isStored = await HostException
+            .OfStoreAsync(() => traces.AnyAsync(cancel))
+            .WaitAsync(cancel)
+            .ConfigureAwait(false);
+        if (isStored || await IsOnlineAsync(user).ConfigureAwait(false))
+            return;
 
         // After a restore, a store can have the files of a user whom the database has never seen.
-        throw new UnknownUserException(user, await rooms.Journal.Files.Contents.Strays.RemainsAsync(cancel).ConfigureAwait(false));
+        throw new UnknownUserException(
+            user,
+            await rooms.Journal.Files.Contents.Strays.RemainsAsync(cancel).ConfigureAwait(false)
+        );
     }
 
     private async Task<bool> IsOnlineAsync(string user)
     {
         try
         {
-            return await host.Presence.PresenceOfAsync([user]).ConfigureAwait(false) is [{ IsOnline: true } or { LastSeen: not null }];
+            return await host.Presence.PresenceOfAsync([user]).ConfigureAwait(false)
+                is [{ IsOnline: true } or { LastSeen: not null }];
         }
         catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
         {

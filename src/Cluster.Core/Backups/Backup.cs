@@ -22,15 +22,20 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <param name="older">See <see cref="BackupShelf.WithMoreEventsThan"/>.</param>
     public string LostEventsNote(Backup? older) =>
         $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
-        + (older is null ? "" : $" The backup {Path.GetFileName(older.Folder)} may have them: restore it elsewhere, and run check. "
-            + "To accept the loss, move the backups up to that one to another folder.");
+        + (
+            older is null
+                ? ""
+                : $" The backup {Path.GetFileName(older.Folder)} may have them: restore it elsewhere, and run check. "
+                    + "To accept the loss, move the backups up to that one to another folder."
+        );
 
     /// <summary>Compares the hash, and has the database read all of it.</summary>
     /// <exception cref="BackupException">What is wrong.</exception>
     public async Task VerifyAsync(CancellationToken cancel)
     {
         await VerifyDatabaseAsync(cancel).ConfigureAwait(false);
-        if (Manifest.Files is { } files) await new BackupFiles(Folder).VerifyAsync(files, cancel).ConfigureAwait(false);
+        if (Manifest.Files is { } files)
+            await new BackupFiles(Folder).VerifyAsync(files, cancel).ConfigureAwait(false);
         if (await DatabaseFileList.DamageOfAsync(this, cancel).ConfigureAwait(false) is { } damage)
             throw new BackupException($"{damage} The backup can still be restored.");
     }
@@ -39,7 +44,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
     /// <exception cref="BackupException">What is wrong.</exception>
     public async Task VerifyDatabaseAsync(CancellationToken cancel)
     {
-        if (!File.Exists(Copy)) throw new BackupException($"{Copy} is missing. Take another backup.");
+        if (!File.Exists(Copy))
+            throw new BackupException($"{Copy} is missing. Take another backup.");
         if (!Manifest.HashOf(Copy).Equals(Manifest.Sha256, StringComparison.OrdinalIgnoreCase))
             throw new BackupException($"{Copy} has changed since it was made. Take another backup.");
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);

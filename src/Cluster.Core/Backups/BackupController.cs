@@ -32,7 +32,8 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
     public FileContents? Files { get; init; }
 
     /// <summary>For the diagnostics. That backups have vanished is told until the node restarts: the next backup hides it.</summary>
-    public IEnumerable<string?> Warnings => [_incomplete, _lostEvents, _unreadable, _pruning.Warning, _vanished, _sameDisk];
+    public IEnumerable<string?> Warnings =>
+        [_incomplete, _lostEvents, _unreadable, _pruning.Warning, _vanished, _sameDisk];
 
     public IController NewTerm(TaskRunner tasks, ILogger log) => new Term(this, tasks, log);
 
@@ -43,7 +44,12 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
             _incomplete = _lostEvents = _unreadable = null;
             _pruning.EndWarning();
         });
-        var task = new BackgroundTask(Name, "No backup can be made or pruned in Cluster:Backup:Folder", LookEvery, StepAsync)
+        var task = new BackgroundTask(
+            Name,
+            "No backup can be made or pruned in Cluster:Backup:Folder",
+            LookEvery,
+            StepAsync
+        )
         {
             FirstAfter = TimeSpan.Zero,
             RetryMax = RetryMax,
@@ -65,32 +71,44 @@ internal sealed partial class BackupController(StoreAddress store, BackupOptions
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
         var present = _shelf.Of(id, await BackupOrigin.OfAsync(source).ConfigureAwait(false));
         var folder = new BackupFolder(store, options.Folder);
-        if (_shelf.IsEmpty) _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
+        if (_shelf.IsEmpty)
+            _vanished ??= await folder.VanishedAsync(source.Db).ConfigureAwait(false);
 
         // One of a clock that was far ahead must not put off all others, nor must a stale one, or one without the wanted files.
-        var last = present.FirstOrDefault(backup => backup.Manifest is { IsStale: false } manifest
-            && manifest.MadeAt <= now + LookEvery && (Files is null || !manifest.LeavesFilesOut));
+        var last = present.FirstOrDefault(backup =>
+            backup.Manifest is { IsStale: false } manifest
+            && manifest.MadeAt <= now + LookEvery
+            && (Files is null || !manifest.LeavesFilesOut)
+        );
         var wait = last is null ? TimeSpan.Zero : options.DueAfter(last.Manifest.MadeAt) - now ?? LookEvery;
         if (wait <= TimeSpan.Zero)
         {
-            if (last is not null) await _pruning.MakeRoomAsync(last, present.Count(), Files, log, stop).ConfigureAwait(false);
+            if (last is not null)
+                await _pruning.MakeRoomAsync(last, present.Count(), Files, log, stop).ConfigureAwait(false);
             var tally = new FileTally();
-            last = _unsettled = await new NewBackup(store, _shelf) { Files = Files, Tally = tally }.MakeAsync(now, stop)
+            last = _unsettled = await new NewBackup(store, _shelf) { Files = Files, Tally = tally }
+                .MakeAsync(now, stop)
                 .ConfigureAwait(false);
             Made(log, last.Folder);
-            foreach (var note in ((string?[])[last.OtherSchemas, _shelf.OfOtherOrigins(last)]).OfType<string>()) Noted(log, note);
-            foreach (var problem in tally.Problems) Lacks(log, problem);
+            foreach (var note in ((string?[])[last.OtherSchemas, _shelf.OfOtherOrigins(last)]).OfType<string>())
+                Noted(log, note);
+            foreach (var problem in tally.Problems)
+                Lacks(log, problem);
         }
 
         _incomplete = last?.Manifest.MissingFiles is > 0 and var lost
             ? $"The last backup lacks {lost} files that could not be read, so older backups that have them are kept. "
                 + $"The log names them. {FileInventory.PutBackAdvice}"
             : null;
-        _lostEvents = last is not null && _shelf.WithMoreEventsThan(last) is { } older ? last.LostEventsNote(older) : null;
-        if (_unsettled is { } made) await SettleAsync(made, folder, log).ConfigureAwait(false);
+        _lostEvents =
+            last is not null && _shelf.WithMoreEventsThan(last) is { } older ? last.LostEventsNote(older) : null;
+        if (_unsettled is { } made)
+            await SettleAsync(made, folder, log).ConfigureAwait(false);
         _unreadable = _shelf.Warnings.Concat(_shelf.DatedAfter(now)).FirstOrDefault();
         _sameDisk = folder.OnTheDatabasesDisk();
-        return NextStep.After(TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, LookEvery.TotalMilliseconds)));
+        return NextStep.After(
+            TimeSpan.FromMilliseconds(Math.Clamp(wait.TotalMilliseconds, 100, LookEvery.TotalMilliseconds))
+        );
     }
 
     private async Task SettleAsync(Backup made, BackupFolder folder, ILogger log)

@@ -40,52 +40,66 @@ internal sealed class BackupFiles(string folder)
     public string PathOf(string id) => Path.Combine(folder, Files, Path.GetFileName(id));
 
     /// <summary>The hash that its copy of a file must have; null if it has none.</summary>
-    public string? HashFor(StoredFile file) => Listed.TryGetValue(file.Id, out var listed) || File.Exists(PathOf(file.Id))
-        ? Known.Of(file) ?? listed
-        : null;
+    public string? HashFor(StoredFile file) =>
+        Listed.TryGetValue(file.Id, out var listed) || File.Exists(PathOf(file.Id)) ? Known.Of(file) ?? listed : null;
 
     /// <summary>Why it has no sound copy of a file; null if it has one.</summary>
-    public async Task<string?> ProblemOfAsync(StoredFile file, CancellationToken cancel) => HashFor(file) is { } hash
-        ? await DamageOfAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false)
+    public async Task<string?> ProblemOfAsync(StoredFile file, CancellationToken cancel) =>
+        HashFor(file) is { } hash ? await DamageOfAsync(PathOf(file.Id), hash, cancel).ConfigureAwait(false)
         : File.Exists(PathOf(file.Id))
             ? $"The backup's list lacks the hash of the file {file.Id}. To trust its copy, run in {folder}: "
                 + $"sha256sum {Files}/* > {IndexName}"
-            : $"The backup lacks the file {file.Id}.";
+        : $"The backup lacks the file {file.Id}.";
 
     /// <summary>
     /// Copies those that it lacks. Called before the database is copied, for files that are deleted afterwards, and again after it,
     /// for those that came meanwhile.
     /// </summary>
     /// <exception cref="BackupException">A store cannot be read.</exception>
-    public Task CopyAsync(FileContents contents, FileTally tally, CancellationToken cancel) => GuardAsync(async () =>
-    {
-        var inventory = new FileInventory(contents);
-        var use = await inventory.UseAsync().ConfigureAwait(false);
-        tally.Begin("copying files", use.Where(store => store.Store != DatabaseFileStore.Called).Sum(store => store.Files));
-        tally.ForgetSkipped();
-        await foreach (var file in inventory.OutsideDatabaseAsync().ConfigureAwait(false))
+    public Task CopyAsync(FileContents contents, FileTally tally, CancellationToken cancel) =>
+        GuardAsync(async () =>
         {
-            if (File.Exists(PathOf(file.Id))) continue;
+            var inventory = new FileInventory(contents);
+            var use = await inventory.UseAsync().ConfigureAwait(false);
+            tally.Begin(
+                "copying files",
+                use.Where(store => store.Store != DatabaseFileStore.Called).Sum(store => store.Files)
+            );
+            tally.ForgetSkipped();
+            await foreach (var file in inventory.OutsideDatabaseAsync().ConfigureAwait(false))
+            {
+                if (File.Exists(PathOf(file.Id)))
+                    continue;
 
-            // Made again, it would be readable for all users.
-            if (!Directory.Exists(folder)) throw new BackupException($"{folder} was deleted. Let only one backup run at a time.");
-            Directory.CreateDirectory(Path.Combine(folder, Files));
-            var line = await CopyAsync(contents, file, tally, cancel).ConfigureAwait(false);
-            FaultPoints.Pass("write", _index);
-            await File.AppendAllTextAsync(_index, line, cancel).ConfigureAwait(false);
-        }
-    });
+                // Made again, it would be readable for all users.
+                if (!Directory.Exists(folder))
+                    throw new BackupException($"{folder} was deleted. Let only one backup run at a time.");
+                Directory.CreateDirectory(Path.Combine(folder, Files));
+                var line = await CopyAsync(contents, file, tally, cancel).ConfigureAwait(false);
+                FaultPoints.Pass("write", _index);
+                await File.AppendAllTextAsync(_index, line, cancel).ConfigureAwait(false);
+            }
+        });
 
     /// <summary>Called right before the snapshot: a backup that is dated after an erasure must not have that user's files.</summary>
     public async Task DropDeletedAsync(FileContents contents, CancellationToken cancel)
     {
-        var existing = await new FileInventory(contents).AllAsync().Select(file => file.Id).ToHashSetAsync(null, cancel)
+        var existing = await new FileInventory(contents)
+            .AllAsync()
+            .Select(file => file.Id)
+            .ToHashSetAsync(null, cancel)
             .ConfigureAwait(false);
         var copies = Entries.ToLookup(entry => existing.Contains(entry.Id));
-        if (!copies.Contains(false)) return;
-        foreach (var (id, _) in copies[false]) Disk.DeleteFile(PathOf(id));
+        if (!copies.Contains(false))
+            return;
+        foreach (var (id, _) in copies[false])
+            Disk.DeleteFile(PathOf(id));
         FaultPoints.Pass("create", _index);
-        await File.WriteAllTextAsync(_index, string.Concat(copies[true].Select(entry => LineOf(entry.Id, entry.Sha256))), cancel)
+        await File.WriteAllTextAsync(
+                _index,
+                string.Concat(copies[true].Select(entry => LineOf(entry.Id, entry.Sha256))),
+                cancel
+            )
             .ConfigureAwait(false);
     }
 
@@ -93,17 +107,22 @@ internal sealed class BackupFiles(string folder)
     public async Task VerifyAsync(BackedUpFiles expected, CancellationToken cancel)
     {
         if (await DamageOfAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } ofIndex)
-            throw new BackupException($"{ofIndex} The backup can still be restored, perhaps without files from before 0.4.0.");
+            throw new BackupException(
+                $"{ofIndex} The backup can still be restored, perhaps without files from before 0.4.0."
+            );
         var damaged = new FileTally();
         foreach (var (id, hash) in Entries)
         {
-            if (await DamageOfAsync(PathOf(id), hash, cancel).ConfigureAwait(false) is { } damage) damaged.Skip(damage);
+            if (await DamageOfAsync(PathOf(id), hash, cancel).ConfigureAwait(false) is { } damage)
+                damaged.Skip(damage);
         }
 
-        if (damaged.Skipped == 0) return;
+        if (damaged.Skipped == 0)
+            return;
         throw new BackupException(
             $"{string.Join(" ", damaged.Problems)} In all, {damaged.Skipped} of its {expected.Count} files are damaged; "
-            + "the others can be restored. Take another backup.");
+                + "the others can be restored. Take another backup."
+        );
     }
 
     /// <summary>Runs work on the file stores, and throws their failures as those of the backup.</summary>
@@ -154,7 +173,12 @@ internal sealed class BackupFiles(string folder)
     private static string LineOf(string id, string hash) => $"{hash}  {Files}/{id}\n";
 
     /// <summary>Returns its line of the index; empty if it cannot be read, or has been deleted.</summary>
-    private async Task<string> CopyAsync(FileContents contents, StoredFile file, FileTally tally, CancellationToken cancel)
+    private async Task<string> CopyAsync(
+        FileContents contents,
+        StoredFile file,
+        FileTally tally,
+        CancellationToken cancel
+    )
     {
         var path = PathOf(file.Id);
         var isCopied = false;
@@ -170,7 +194,9 @@ internal sealed class BackupFiles(string folder)
         {
             var spares = new SpareCopies(contents) { HashOf = Known.Of };
             if (await spares.TryReadFormerAsync(file, WriteAsync, cancel).ConfigureAwait(false))
-                tally.Note($"{problem} The backup has its copy from before a move. To repair the store, run: actorcluster files put-back");
+                tally.Note(
+                    $"{problem} The backup has its copy from before a move. To repair the store, run: actorcluster files put-back"
+                );
             else
                 tally.Skip(file, problem);
         }

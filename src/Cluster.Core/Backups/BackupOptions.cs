@@ -23,11 +23,14 @@ public sealed class BackupOptions
     public bool Files { get; set; } = true;
 
     /// <summary>The first time that is due after a moment; null for none.</summary>
-    internal DateTimeOffset? DueAfter(DateTimeOffset moment) => new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
+    internal DateTimeOffset? DueAfter(DateTimeOffset moment) =>
+        new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
 
     internal IEnumerable<string> Faults(DateTimeOffset now)
     {
-        if (Keep is < 1 or > 10_000) yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
-        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } fault) yield return $"Cluster:Backup:Schedule is {fault}";
+        if (Keep is < 1 or > 10_000)
+            yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
+        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } fault)
+            yield return $"Cluster:Backup:Schedule is {fault}";
     }
 }

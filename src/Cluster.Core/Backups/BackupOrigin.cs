@@ -18,18 +18,20 @@ internal static class BackupOrigin
     {
         var store = source.Address;
         var place = (await ServedPlace.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
-        if (!await Migrations.ExistsAsync(source.Db, store, Table).ConfigureAwait(false)) return place;
+        if (!await Migrations.ExistsAsync(source.Db, store, Table).ConfigureAwait(false))
+            return place;
         return await source.Db.AskAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false) is string restore
             ? $"{place}#{restore}"
             : place;
     }
 
     /// <summary>Run by a restore. The backup of an older release lacks the table.</summary>
-    public static Task RenewAsync(WholeStore target) => target.Db.RunAllAsync(
-    [
-        new(Statements(target.Address).Single()),
-        new(
-            $"INSERT INTO {target.Address.Table(Table)} VALUES(1, @id) ON CONFLICT (one) DO UPDATE SET id = excluded.id",
-            ("id", $"{Guid.NewGuid():n}")),
-    ]);
+    public static Task RenewAsync(WholeStore target) =>
+        target.Db.RunAllAsync([
+            new(Statements(target.Address).Single()),
+            new(
+                $"INSERT INTO {target.Address.Table(Table)} VALUES(1, @id) ON CONFLICT (one) DO UPDATE SET id = excluded.id",
+                ("id", $"{Guid.NewGuid():n}")
+            ),
+        ]);
 }

@@ -31,8 +31,10 @@ internal static class BackupPruning
         foreach (var (position, backup) in backups.Index())
         {
             var needed = backup.OnlyCopies + backup.Sound.Count(disputed.Contains);
-            if (position < count || needed > 0) disputed.UnionWith(backup.Damaged);
-            if (position >= count) needs.Add(needed);
+            if (position < count || needed > 0)
+                disputed.UnionWith(backup.Damaged);
+            if (position >= count)
+                needs.Add(needed);
         }
 
         return needs;
@@ -42,23 +44,37 @@ internal static class BackupPruning
     /// Leaves so many backups of this one's database, itself among them. It spares those of <see cref="NeedsOf"/>, and one that has
     /// lost fewer events than all newer ones.
     /// </summary>
-    public static async Task<List<SparedBackup>> KeepAsync(BackupShelf shelf, int count, Backup made, StoreAddress store)
+    public static async Task<List<SparedBackup>> KeepAsync(
+        BackupShelf shelf,
+        int count,
+        Backup made,
+        StoreAddress store
+    )
     {
         // One with a later time, of a run that has overtaken this one or of a wrong clock, is neither counted nor deleted.
         // One of a stale standby counts as the oldest.
-        var others = shelf.Of(made.Manifest.Store, made.Manifest.Origin).Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
-            .OrderBy(old => old.Manifest.IsStale).ToList();
-        if (others.Count < count) return [];
+        var others = shelf
+            .Of(made.Manifest.Store, made.Manifest.Origin)
+            .Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
+            .OrderBy(old => old.Manifest.IsStale)
+            .ToList();
+        if (others.Count < count)
+            return [];
         var needs = NeedsOf(await WorthOfAsync(others, made, store).ConfigureAwait(false), count - 1);
         var fewestLost = others.Take(count - 1).Append(made).Min(kept => kept.Manifest.LostEvents);
         List<SparedBackup> spared = [];
         foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
         {
             // A stale one may be newer than those that came before it here.
-            if (old.Manifest.LostEvents < (old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost))
+            if (
+                old.Manifest.LostEvents
+                < (old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost)
+            )
                 spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
-            else if (needed > 0) spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
-            else if (!DeleteUnlessHeld(old)) spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
+            else if (needed > 0)
+                spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
+            else if (!DeleteUnlessHeld(old))
+                spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
             fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);
         }
 
@@ -69,11 +85,13 @@ internal static class BackupPruning
     {
         try
         {
-            if (old.IsHeld()) return false;
+            if (old.IsHeld())
+                return false;
             BackupShelf.Delete(old);
             return true;
         }
-        catch (IOException cause) when (cause is DirectoryNotFoundException or FileNotFoundException && !Directory.Exists(old.Folder))
+        catch (IOException cause)
+            when (cause is DirectoryNotFoundException or FileNotFoundException && !Directory.Exists(old.Folder))
         {
             return true; // Another run has pruned it.
         }
@@ -84,15 +102,22 @@ internal static class BackupPruning
         var saved = FileHashes.In(made).Select(file => file.Id).ToHashSet();
         using var contents = new FileContents(store);
         var files = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
-            ? await new FileInventory(contents).AllAsync().Where(file => !file.HasHash || !saved.Contains(file.Id)).ToListAsync()
+            ? await new FileInventory(contents)
+                .AllAsync()
+                .Where(file => !file.HasHash || !saved.Contains(file.Id))
+                .ToListAsync()
                 .ConfigureAwait(false)
             : [];
         var unsaved = files.FindAll(file => !saved.Contains(file.Id));
         var withoutHash = files.Where(file => !file.HasHash).ToDictionary(file => file.Id);
         var known = new FileHashes(others);
-        var damaged = others.ConvertAll(old => FileHashes.In(old)
-            .Where(copy => withoutHash.TryGetValue(copy.Id, out var file) && !known.Accepts(file, copy.Sha256))
-            .Select(copy => copy.Id).ToHashSet());
+        var damaged = others.ConvertAll(old =>
+            FileHashes
+                .In(old)
+                .Where(copy => withoutHash.TryGetValue(copy.Id, out var file) && !known.Accepts(file, copy.Sha256))
+                .Select(copy => copy.Id)
+                .ToHashSet()
+        );
         var disputed = damaged.SelectMany(ids => ids).ToHashSet();
         List<BackupWorth> worth = [];
         foreach (var (old, ofOld) in others.Zip(damaged))
@@ -108,9 +133,13 @@ internal static class BackupPruning
     /// <exception cref="IOException">A copy cannot be read, so nothing may be deleted.</exception>
     private static async Task<int> RemoveSavedAsync(List<StoredFile> unsaved, Backup backup, FileHashes known)
     {
-        if (unsaved.Count == 0) return 0;
+        if (unsaved.Count == 0)
+            return 0;
         var copies = new BackupFiles(backup.Folder) { Known = known };
-        HashSet<StoredFile> sound = [.. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false)];
+        HashSet<StoredFile> sound =
+        [
+            .. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false),
+        ];
         foreach (var file in unsaved)
         {
             // A copy whose line of the index is lost may still be the only one.
@@ -118,7 +147,8 @@ internal static class BackupPruning
             var isSound = copies.HashFor(file) is { } hash
                 ? await BackupFiles.HasHashAsync(path, hash, default).ConfigureAwait(false)
                 : File.Exists(path);
-            if (isSound) sound.Add(file);
+            if (isSound)
+                sound.Add(file);
         }
 
         return unsaved.RemoveAll(sound.Contains);

@@ -9,7 +9,8 @@ internal sealed class BackupSearch
 
     public BackupSearch(string folder)
     {
-        if (Directory.Exists(folder)) Search(Path.GetFullPath(folder), depth: 1);
+        if (Directory.Exists(folder))
+            Search(Path.GetFullPath(folder), depth: 1);
     }
 
     /// <summary>The newest first.</summary>
@@ -24,9 +25,12 @@ internal sealed class BackupSearch
         {
             try
             {
-                if (BackupShelf.HasNameOfBackup(path) || File.Exists(Path.Combine(path, Manifest.Name))) _found.Add(BackupShelf.Open(path));
-                else if (Directory.Exists(path) && depth < DepthMax) Search(path, depth + 1);
-                else if (Directory.Exists(path)) Skipped.Add($"{path} is not searched, since it lies too deep.");
+                if (BackupShelf.HasNameOfBackup(path) || File.Exists(Path.Combine(path, Manifest.Name)))
+                    _found.Add(BackupShelf.Open(path));
+                else if (Directory.Exists(path) && depth < DepthMax)
+                    Search(path, depth + 1);
+                else if (Directory.Exists(path))
+                    Skipped.Add($"{path} is not searched, since it lies too deep.");
             }
             catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
             {

@@ -13,17 +13,22 @@ namespace ActorCluster.Backups;
 internal sealed class BackupsFeature : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
-        [new("backups", 1, BackupFolder.Statements), new("restores", 1, BackupOrigin.Statements)];
+    [
+        new("backups", 1, BackupFolder.Statements),
+        new("restores", 1, BackupOrigin.Statements),
+    ];
 
     private readonly BackupController? _backups;
     private TaskRunner? _tasks;
 
     public BackupsFeature(NodeState node, ControllerRegistry controllers, BackupOptions options, FileContents files)
     {
-        if (options.Folder.Length == 0) return;
+        if (options.Folder.Length == 0)
+            return;
         _backups = new BackupController(node.Store, options, node.Clock) { Files = options.Files ? files : null };
-        controllers.Add(
-            BackupController.Name, null, services => _backups.NewTerm(_tasks!, services.GetRequiredService<ILogger<BackupController>>()));
+        controllers.Add(BackupController.Name, null, services =>
+            _backups.NewTerm(_tasks!, services.GetRequiredService<ILogger<BackupController>>())
+        );
     }
 
     public override IReadOnlyList<Migration> Migrations => Tables;

@@ -9,9 +9,10 @@ internal static partial class ByteaText
     private const string HexPrefix = @"\\x";
 
     /// <param name="column">As <c>COPY</c> writes it, with each backslash doubled.</param>
-    public static byte[] Decode(string column) => column.StartsWith(HexPrefix, StringComparison.Ordinal)
-        ? Convert.FromHexString(column.AsSpan(HexPrefix.Length))
-        : Encoding.Latin1.GetBytes(Escape().Replace(column, CharacterOf));
+    public static byte[] Decode(string column) =>
+        column.StartsWith(HexPrefix, StringComparison.Ordinal)
+            ? Convert.FromHexString(column.AsSpan(HexPrefix.Length))
+            : Encoding.Latin1.GetBytes(Escape().Replace(column, CharacterOf));
 
     private static string CharacterOf(Match escape) =>
         escape.Groups[1].Success ? ((char)Convert.ToByte(escape.Groups[1].Value, 8)).ToString() : @"\";

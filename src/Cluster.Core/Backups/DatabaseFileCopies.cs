@@ -18,30 +18,46 @@ internal sealed class DatabaseFileCopies(Backup backup)
     /// <summary>Those of these files that it has; none if the copy has changed.</summary>
     /// <remarks>A copy that differs from what is <paramref name="known"/> does not count.</remarks>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
-    public async Task<List<StoredFile>> AmongAsync(IEnumerable<StoredFile> files, FileHashes known, CancellationToken cancel)
+    public async Task<List<StoredFile>> AmongAsync(
+        IEnumerable<StoredFile> files,
+        FileHashes known,
+        CancellationToken cancel
+    )
     {
-        if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0) return [];
+        if (backup.Manifest.Rows.GetValueOrDefault(FileTables.PiecesName) == 0)
+            return [];
         var listed = DatabaseFileList.LinesOf(backup)?.ToDictionary();
-        var byDoubt = files.Where(file => HashOf(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash)))
+        var byDoubt = files
+            .Where(file =>
+                HashOf(file) is { } hash && (hash == DatabaseFileList.Unchecked || known.Accepts(file, hash))
+            )
             .ToLookup(file => HashOf(file) == DatabaseFileList.Unchecked);
-        if (byDoubt.Count == 0) return [];
+        if (byDoubt.Count == 0)
+            return [];
         HasChanged = !await BackupFiles.HasHashAsync(backup.Copy, backup.Manifest.Sha256, cancel).ConfigureAwait(false);
-        if (HasChanged) return [];
-        var found = byDoubt.Contains(true) ? await SearchAsync([.. byDoubt[true]], known, cancel).ConfigureAwait(false) : [];
+        if (HasChanged)
+            return [];
+        var found = byDoubt.Contains(true)
+            ? await SearchAsync([.. byDoubt[true]], known, cancel).ConfigureAwait(false)
+            : [];
         return [.. byDoubt[false], .. found];
 
-        string? HashOf(StoredFile file) => listed is null ? DatabaseFileList.Unchecked : listed.GetValueOrDefault(file.Id);
+        string? HashOf(StoredFile file) =>
+            listed is null ? DatabaseFileList.Unchecked : listed.GetValueOrDefault(file.Id);
     }
 
     /// <summary>Each of these files of which it has all pieces. The stream is at that file's start, and valid until the next one.</summary>
     /// <exception cref="BackupException">The copy cannot be read.</exception>
     public async IAsyncEnumerable<(StoredFile File, Stream Content)> ReadAsync(
-        IEnumerable<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
+        IEnumerable<StoredFile> files,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         foreach (var batch in Batches(files))
         {
             await using var stage = NewStage();
-            await BackupMethod.For(backup.IsPostgres)
+            await BackupMethod
+                .For(backup.IsPostgres)
                 .ReadPiecesAsync(backup, batch.Keys.ToHashSet(), piece => batch[piece.File].Write(piece, stage), cancel)
                 .ConfigureAwait(false);
             foreach (var staged in batch.Values.Where(staged => staged.IsWhole))
@@ -56,15 +72,18 @@ internal sealed class DatabaseFileCopies(Backup backup)
     private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, FileHashes known, CancellationToken cancel)
     {
         var bytes = files.ToDictionary(file => file.Id, _ => 0L);
-        await BackupMethod.For(backup.IsPostgres)
-            .ReadPiecesAsync(backup, bytes.Keys.ToHashSet(), piece => bytes[piece.File] += piece.Data.Length, cancel).ConfigureAwait(false);
+        await BackupMethod
+            .For(backup.IsPostgres)
+            .ReadPiecesAsync(backup, bytes.Keys.ToHashSet(), piece => bytes[piece.File] += piece.Data.Length, cancel)
+            .ConfigureAwait(false);
         var whole = files.Where(file => bytes[file.Id] == file.Bytes).ToLookup(file => known.Of(file) is not null);
         List<StoredFile> sound = [.. whole[false]];
         await foreach (var (file, content) in ReadAsync(whole[true], cancel).ConfigureAwait(false))
         {
             await using var hashed = new HashingStream(content);
             await hashed.SkipAsync(file.Bytes, cancel).ConfigureAwait(false);
-            if (known.Accepts(file, hashed.Sha256)) sound.Add(file);
+            if (known.Accepts(file, hashed.Sha256))
+                sound.Add(file);
         }
 
         return sound;
@@ -87,7 +106,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
             end += file.Bytes;
         }
 
-        if (batch.Count > 0) yield return batch;
+        if (batch.Count > 0)
+            yield return batch;
     }
 
     /// <summary>It has users' files, so it must go also if the process is killed. On Unix, it loses its name at once.</summary>
@@ -96,7 +116,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
         var path = Path.GetTempFileName();
         var options = OperatingSystem.IsWindows() ? FileOptions.DeleteOnClose : FileOptions.None;
         var stage = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0, options);
-        if (!OperatingSystem.IsWindows()) File.Delete(path);
+        if (!OperatingSystem.IsWindows())
+            File.Delete(path);
         return stage;
     }
 
@@ -114,7 +135,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
         public void Write(FilePiece piece, FileStream stage)
         {
             var offset = (long)piece.Part * ForwardStream.PieceBytes;
-            if (offset < 0 || piece.Data.Length != Math.Min(ForwardStream.PieceBytes, file.Bytes - offset)) return;
+            if (offset < 0 || piece.Data.Length != Math.Min(ForwardStream.PieceBytes, file.Bytes - offset))
+                return;
             stage.Position = start + offset;
             stage.Write(piece.Data);
             _written += piece.Data.Length;

@@ -22,7 +22,8 @@ internal static class DatabaseFileList
     }
 
     /// <summary>The lines of the sound files.</summary>
-    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup) => LinesOf(backup)?.Where(line => line.Sha256 != Unchecked);
+    public static IEnumerable<(string Id, string Sha256)>? Of(Backup backup) =>
+        LinesOf(backup)?.Where(line => line.Sha256 != Unchecked);
 
     /// <summary>What is wrong with the list itself; null if nothing is.</summary>
     public static async Task<string?> DamageOfAsync(Backup backup, CancellationToken cancel) =>
@@ -36,7 +37,11 @@ internal static class DatabaseFileList
     /// <param name="tally">Gets the files that are not sound.</param>
     /// <param name="cancel">Ends it.</param>
     public static async Task<Dictionary<string, string>> FindAsync(
-        FileContents contents, FileHashes known, FileTally tally, CancellationToken cancel)
+        FileContents contents,
+        FileHashes known,
+        FileTally tally,
+        CancellationToken cancel
+    )
     {
         var inventory = new FileInventory(contents);
         await foreach (var file in inventory.BrokenAsync().Where(file => !file.IsGivenUp).ConfigureAwait(false))
@@ -48,9 +53,12 @@ internal static class DatabaseFileList
         {
             // Not through the stores: a file that is moved meanwhile keeps its pieces for a while, and its new store may be unknown here.
             var hash = await HashOfPiecesAsync(contents.Stores.Database, file, cancel).ConfigureAwait(false);
-            if (hash is not null && known.Accepts(file, hash)) sound[file.Id] = hash;
-            else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file) continue; // It was deleted or moved.
-            else if (!file.IsGivenUp) tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
+            if (hash is not null && known.Accepts(file, hash))
+                sound[file.Id] = hash;
+            else if (await inventory.FindAsync(file.Id).ConfigureAwait(false) != file)
+                continue; // It was deleted or moved.
+            else if (!file.IsGivenUp)
+                tally.Skip(hash is null ? $"The database lacks a part of the file {file.Id}." : file.Damaged);
         }
 
         return sound;
@@ -58,20 +66,33 @@ internal static class DatabaseFileList
 
     /// <summary>After the copy: lists those that have not left the database meanwhile. Returns the list's SHA-256.</summary>
     public static async Task<string> WriteAsync(
-        string folder, FileContents contents, Dictionary<string, string> found, CancellationToken cancel)
+        string folder,
+        FileContents contents,
+        Dictionary<string, string> found,
+        CancellationToken cancel
+    )
     {
         var path = Path.Combine(folder, Name);
-        var lines = await new FileInventory(contents).InsideDatabaseAsync().Where(file => file.HasHash || found.ContainsKey(file.Id))
-            .Select(file => $"{found.GetValueOrDefault(file.Id, Unchecked)}  {file.Id}").ToListAsync(cancel).ConfigureAwait(false);
+        var lines = await new FileInventory(contents)
+            .InsideDatabaseAsync()
+            .Where(file => file.HasHash || found.ContainsKey(file.Id))
+            .Select(file => $"{found.GetValueOrDefault(file.Id, Unchecked)}  {file.Id}")
+            .ToListAsync(cancel)
+            .ConfigureAwait(false);
         FaultPoints.Pass("create", path);
         await File.WriteAllLinesAsync(path, lines, cancel).ConfigureAwait(false);
         return Manifest.HashOf(path);
     }
 
     /// <summary>Null if they are not whole.</summary>
-    private static async Task<string?> HashOfPiecesAsync(DatabaseFileStore store, StoredFile file, CancellationToken cancel)
+    private static async Task<string?> HashOfPiecesAsync(
+        DatabaseFileStore store,
+        StoredFile file,
+        CancellationToken cancel
+    )
     {
-        if (await store.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } pieces) return null;
+        if (await store.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false) is not { } pieces)
+            return null;
         await using var content = new DownloadStream(pieces, file.Bytes, store.Name);
         try
         {

@@ -8,8 +8,9 @@ namespace ActorCluster.Backups;
 /// </summary>
 internal sealed class FileHashes(IEnumerable<Backup> backups)
 {
-    private readonly Lazy<Dictionary<string, string>> _ofBackups = new(
-        () => backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary());
+    private readonly Lazy<Dictionary<string, string>> _ofBackups = new(() =>
+        backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary()
+    );
 
     public static FileHashes None { get; } = new([]);
 

@@ -32,7 +32,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     /// <inheritdoc cref="SpareCopies.Recognised" />
     public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
 
-    private string NoCopy => IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
+    private string NoCopy =>
+        IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
 
     private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
 
@@ -45,39 +46,49 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
         tally.Begin("putting files back", _lost.Count);
 
         // The plain copies come first: they have a hash of their own, and need no program of PostgreSQL.
-        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromFolderAsync(backup, cancel).ConfigureAwait(false);
-        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0)) await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
+            await FromFolderAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
+            await FromDatabaseAsync(backup, cancel).ConfigureAwait(false);
         var spares = new SpareCopies(contents) { HashOf = _known.Of, Recognised = Recognised };
         await FromStoresAsync(spares, cancel).ConfigureAwait(false);
         foreach (var (file, why) in _lost.Values)
         {
             var problem = $"{why} {spares.DoubtAbout(file)}".TrimEnd();
-            if (!_accepted.Contains(file.Id) || Recognised.ContainsKey(file.Id) || (spares.HasFailed && !IsRestore)) tally.Skip(problem);
-            else if (!IsRestore) tally.Note($"Given up: {problem}");
+            if (!_accepted.Contains(file.Id) || Recognised.ContainsKey(file.Id) || (spares.HasFailed && !IsRestore))
+                tally.Skip(problem);
+            else if (!IsRestore)
+                tally.Note($"Given up: {problem}");
         }
     }
 
     private async Task FindLostAsync(CancellationToken cancel)
     {
-        if (!IsRestore) _known = new FileHashes(backups);
+        if (!IsRestore)
+            _known = new FileHashes(backups);
         var read = 0L;
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
             cancel.ThrowIfCancellationRequested();
             tally.Begin($"looking for lost files, after {read++:N0} files");
-            await (IsRestore ? ExamineAsync(file, cancel) : tally.UnlessStoreFailsAsync(file, () => ExamineAsync(file, cancel)))
-                .ConfigureAwait(false);
+            await (
+                IsRestore
+                    ? ExamineAsync(file, cancel)
+                    : tally.UnlessStoreFailsAsync(file, () => ExamineAsync(file, cancel))
+            ).ConfigureAwait(false);
         }
     }
 
     private async Task ExamineAsync(StoredFile file, CancellationToken cancel)
     {
         var isChanged = false;
-        var check = IsRestore ? contents.CheckAsync(file, cancel)
+        var check =
+            IsRestore ? contents.CheckAsync(file, cancel)
             : file.HasHash || _known.Of(file) is null ? contents.CompareAsync(file, cancel)
             : contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel);
         var problem = await check.ConfigureAwait(false);
-        if (file.IsAccepted(problem)) _accepted.Add(file.Id);
+        if (file.IsAccepted(problem))
+            _accepted.Add(file.Id);
         if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
             _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopy}");
         else if (isChanged)
@@ -91,8 +102,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
     private async Task SkipIrreplaceableAsync()
     {
-        foreach (var id in Recognised.Keys.Where(id => !_lost.ContainsKey(id))) tally.Skip($"The file '{id}' is not lost, or is deleted.");
-        foreach (var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id)))
+        foreach (var id in Recognised.Keys.Where(id => !_lost.ContainsKey(id)))
+            tally.Skip($"The file '{id}' is not lost, or is deleted.");
+        foreach (
+            var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id))
+        )
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
                 tally.Skip($"There is no file '{id}'.");
@@ -122,7 +136,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         var copies = new DatabaseFileCopies(backup);
         var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
-        if (copies.HasChanged) tally.Note($"{backup.Copy} may have had a lost file, but is missing or has changed, and is not searched.");
+        if (copies.HasChanged)
+            tally.Note($"{backup.Copy} may have had a lost file, but is missing or has changed, and is not searched.");
         await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
             await PutBackAsync(file, content, cancel).ConfigureAwait(false);
     }
@@ -137,7 +152,8 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
 
         await foreach (var unknown in spares.FindUnknownAsync(StillLost, cancel).ConfigureAwait(false))
         {
-            if (_lost.ContainsKey(unknown.File.Id)) await FromAsync(unknown, unknown.Store).ConfigureAwait(false);
+            if (_lost.ContainsKey(unknown.File.Id))
+                await FromAsync(unknown, unknown.Store).ConfigureAwait(false);
         }
 
         async Task FromAsync(SpareCopy copy, string store)
@@ -145,7 +161,11 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
             var file = copy.File;
             try
             {
-                if (await spares.TryPutBackAsync(copy, await TargetAsync(store).ConfigureAwait(false), cancel).ConfigureAwait(false))
+                if (
+                    await spares
+                        .TryPutBackAsync(copy, await TargetAsync(store).ConfigureAwait(false), cancel)
+                        .ConfigureAwait(false)
+                )
                     await CountAsync(file).ConfigureAwait(false);
             }
             catch (HostException cause) when (cause.FileStore is not null)
@@ -177,14 +197,19 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     }
 
     /// <summary>The files of a store that was forgotten count as those of the database.</summary>
-    private string HomeOf(StoredFile file) => file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred.Name : file.Store;
+    private string HomeOf(StoredFile file) =>
+        file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred.Name : file.Store;
 
     /// <summary>That store, or the database in its place.</summary>
     private async Task<IFileStore> TargetAsync(string store)
     {
-        if (_targets.TryGetValue(store, out var target)) return target;
+        if (_targets.TryGetValue(store, out var target))
+            return target;
         target = contents.Stores.Named(store);
-        if (target is GuardedFileStore other && (await other.StandingAsync().ConfigureAwait(false)).WhyNoPutBack is { } why)
+        if (
+            target is GuardedFileStore other
+            && (await other.StandingAsync().ConfigureAwait(false)).WhyNoPutBack is { } why
+        )
         {
             tally.Note(why);
             target = contents.Stores.Database;
@@ -197,6 +222,7 @@ internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> b
     {
         _lost.Remove(file.Id);
         await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
-        if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false)) tally.Count(file.Bytes);
+        if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false))
+            tally.Count(file.Bytes);
     }
 }

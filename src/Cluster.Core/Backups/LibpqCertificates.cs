@@ -23,19 +23,40 @@ internal sealed class LibpqCertificates : IDisposable
             // With a named file, libpq verifies the server in the mode Require too.
             if (text.SslMode is SslMode.VerifyCA or SslMode.VerifyFull || File.Exists(text.RootCertificate))
                 variables.Add(("PGSSLROOTCERT", AuthoritiesFile(text)));
-            if (text.SslMode is SslMode.Disable || FileOf(text.SslCertificate, "PGSSLCERT", "postgresql.crt") is not { } file) return variables;
+            if (
+                text.SslMode is SslMode.Disable
+                || FileOf(text.SslCertificate, "PGSSLCERT", "postgresql.crt") is not { } file
+            )
+                return variables;
 
             var (chain, owner) = Client(file, text);
-            using var key = (AsymmetricAlgorithm?)owner.GetRSAPrivateKey() ?? owner.GetECDsaPrivateKey()
+            using var key = (AsymmetricAlgorithm?)owner.GetRSAPrivateKey()
+                ?? owner.GetECDsaPrivateKey()
                 ?? throw new BackupException($"{file} has neither an RSA nor an ECDSA key.");
-            var encryption = new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, iterationCount: 1);
-            variables.Add(("PGSSLCERT", Save("client.crt", string.Join('\n', chain.Prepend(owner).Distinct().Select(c => c.ExportCertificatePem())))));
-            variables.Add(("PGSSLKEY", Save("client.key", key.ExportEncryptedPkcs8PrivateKeyPem(KeyPassword, encryption))));
+            var encryption = new PbeParameters(
+                PbeEncryptionAlgorithm.Aes256Cbc,
+                HashAlgorithmName.SHA256,
+                iterationCount: 1
+            );
+            variables.Add(
+                (
+                    "PGSSLCERT",
+                    Save(
+                        "client.crt",
+                        string.Join('\n', chain.Prepend(owner).Distinct().Select(c => c.ExportCertificatePem()))
+                    )
+                )
+            );
+            variables.Add(
+                ("PGSSLKEY", Save("client.key", key.ExportEncryptedPkcs8PrivateKeyPem(KeyPassword, encryption)))
+            );
             return variables;
         }
         catch (CryptographicException unread)
         {
-            throw new BackupException($"A certificate or key of the connection string cannot be read: {unread.Message}");
+            throw new BackupException(
+                $"A certificate or key of the connection string cannot be read: {unread.Message}"
+            );
         }
     }
 
@@ -48,7 +69,9 @@ internal sealed class LibpqCertificates : IDisposable
         if (FileOf(text.RootCertificate, "PGSSLROOTCERT", "root.crt") is { } file)
         {
             authorities.ImportFromPemFile(file);
-            return authorities.Count > 0 ? file : Save("root.crt", X509CertificateLoader.LoadCertificateFromFile(file).ExportCertificatePem());
+            return authorities.Count > 0
+                ? file
+                : Save("root.crt", X509CertificateLoader.LoadCertificateFromFile(file).ExportCertificatePem());
         }
 
         foreach (var location in (StoreLocation[])[StoreLocation.LocalMachine, StoreLocation.CurrentUser])
@@ -60,20 +83,34 @@ internal sealed class LibpqCertificates : IDisposable
     }
 
     /// <summary>All certificates of the file, and the one with the private key.</summary>
-    private static (X509Certificate2Collection Chain, X509Certificate2 Owner) Client(string file, NpgsqlConnectionStringBuilder text)
+    private static (X509Certificate2Collection Chain, X509Certificate2 Owner) Client(
+        string file,
+        NpgsqlConnectionStringBuilder text
+    )
     {
         if (file.EndsWith(".pfx", StringComparison.OrdinalIgnoreCase))
         {
-            var all = X509CertificateLoader.LoadPkcs12CollectionFromFile(file, text.SslPassword, X509KeyStorageFlags.Exportable);
-            return (all, all.FirstOrDefault(certificate => certificate.HasPrivateKey) ?? throw new BackupException($"{file} has no private key."));
+            var all = X509CertificateLoader.LoadPkcs12CollectionFromFile(
+                file,
+                text.SslPassword,
+                X509KeyStorageFlags.Exportable
+            );
+            return (
+                all,
+                all.FirstOrDefault(certificate => certificate.HasPrivateKey)
+                    ?? throw new BackupException($"{file} has no private key.")
+            );
         }
 
         var chain = new X509Certificate2Collection();
         chain.ImportFromPemFile(file);
         var key = FileOf(text.SslKey, "PGSSLKEY", "postgresql.key");
-        return (chain, string.IsNullOrEmpty(text.SslPassword)
-            ? X509Certificate2.CreateFromPemFile(file, key)
-            : X509Certificate2.CreateFromEncryptedPemFile(file, text.SslPassword, key));
+        return (
+            chain,
+            string.IsNullOrEmpty(text.SslPassword)
+                ? X509Certificate2.CreateFromPemFile(file, key)
+                : X509Certificate2.CreateFromEncryptedPemFile(file, text.SslPassword, key)
+        );
     }
 
     /// <summary>Where Npgsql looks: the connection string, the environment, and the user's folder.</summary>
@@ -90,7 +127,8 @@ internal sealed class LibpqCertificates : IDisposable
         _folder ??= Directory.CreateTempSubdirectory("actorcluster-libpq-");
         var path = Path.Combine(_folder.FullName, name);
         File.WriteAllText(path, pem);
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         return path;
     }
 }

@@ -16,9 +16,16 @@ namespace ActorCluster.Backups;
 /// <param name="PostgresVersion">Major version of the server and of <c>pg_dump</c>; 0 for SQLite, and in backups of 54aa57a.</param>
 /// <param name="Files">Its copies of the files outside the database; null if it has none.</param>
 internal sealed record Manifest(
-    int Format, string Store, string Schema, DateTimeOffset MadeAt, string Sha256,
-        SortedDictionary<string, long> Rows, string Origin = "", int PostgresVersion = 0,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] BackedUpFiles? Files = null)
+    int Format,
+    string Store,
+    string Schema,
+    DateTimeOffset MadeAt,
+    string Sha256,
+    SortedDictionary<string, long> Rows,
+    string Origin = "",
+    int PostgresVersion = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] BackedUpFiles? Files = null
+)
 {
     public const int First = 1;
 
@@ -58,7 +65,8 @@ internal sealed record Manifest(
     [JsonIgnore]
     public long MissingFiles => BrokenFiles + (Files?.Lost ?? 0);
 
-    public static string CopyIn(string folder, string schema) => Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
+    public static string CopyIn(string folder, string schema) =>
+        Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
 
     public static string HashOf(string file)
     {
@@ -83,13 +91,22 @@ internal sealed record Manifest(
     /// <exception cref="BackupException">There is none that this release reads.</exception>
     public static Manifest In(string folder)
     {
-        if (IsDenied(folder)) throw new BackupException($"Access to {folder} is denied. Give it to this user, as by chown -R.");
+        if (IsDenied(folder))
+            throw new BackupException($"Access to {folder} is denied. Give it to this user, as by chown -R.");
         var file = new FileInfo(Path.Combine(folder, Name));
-        if (file is not { Exists: true, Length: <= BytesMax }) throw new BackupException($"{folder} has no {Name} of a backup. Name the folder of one, which is called by its time.");
+        if (file is not { Exists: true, Length: <= BytesMax })
+            throw new BackupException(
+                $"{folder} has no {Name} of a backup. Name the folder of one, which is called by its time."
+            );
         try
         {
-            var manifest = JsonSerializer.Deserialize(File.ReadAllText(file.FullName), ManifestJson.Default.Manifest) ?? throw new JsonException("It is null.");
-            return manifest.Format <= Newest ? manifest : throw new BackupException($"{file} has format {manifest.Format}; this release reads up to {Newest}. Take the one that made it.");
+            var manifest = JsonSerializer.Deserialize(File.ReadAllText(file.FullName), ManifestJson.Default.Manifest)
+                ?? throw new JsonException("It is null.");
+            return manifest.Format <= Newest
+                ? manifest
+                : throw new BackupException(
+                    $"{file} has format {manifest.Format}; this release reads up to {Newest}. Take the one that made it."
+                );
         }
         catch (JsonException unread)
         {
@@ -108,6 +125,11 @@ internal sealed record Manifest(
     }
 }
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    WriteIndented = true,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(Manifest))]
 internal sealed partial class ManifestJson : JsonSerializerContext;

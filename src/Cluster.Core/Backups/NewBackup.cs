@@ -28,7 +28,14 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         try
         {
             using var inside = hasFileTables ? new FileContents(store) : null;
-            var backup = await CopyAsync(source, inside, unfinished.Folder, server, () => now + sinceNow.Elapsed, cancel)
+            var backup = await CopyAsync(
+                    source,
+                    inside,
+                    unfinished.Folder,
+                    server,
+                    () => now + sinceNow.Elapsed,
+                    cancel
+                )
                 .ConfigureAwait(false);
             Tally.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
@@ -44,51 +51,83 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
     }
 
     private static async Task<bool> HasNoneOutsideAsync(FileContents? contents, CancellationToken cancel) =>
-        contents is null || !await new FileInventory(contents).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
+        contents is null
+        || !await new FileInventory(contents).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
 
     /// <summary>Returns its tables.</summary>
     private async Task<IEnumerable<string>> ExpectClusterAsync(WholeStore source)
     {
         var tables = await source.TablesAsync().ConfigureAwait(false);
-        if (tables.Contains(StorePreparation.HalfRestored)) throw new BackupException(StorePreparation.NotRestored(store));
-        return tables.Contains("ac_store") ? tables : throw new BackupException(
-            $"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database.");
+        if (tables.Contains(StorePreparation.HalfRestored))
+            throw new BackupException(StorePreparation.NotRestored(store));
+        return tables.Contains("ac_store")
+            ? tables
+            : throw new BackupException(
+                $"No node of this engine has used {StoreLocation.Describe(store)}. Specify the cluster's database."
+            );
     }
 
     /// <summary>The files are copied before the snapshot, and those that came meanwhile after it.</summary>
     private async Task<Backup> CopyAsync(
-        WholeStore source, FileContents? inside, string folder, int server, Func<DateTimeOffset> now, CancellationToken cancel)
+        WholeStore source,
+        FileContents? inside,
+        string folder,
+        int server,
+        Func<DateTimeOffset> now,
+        CancellationToken cancel
+    )
     {
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
         var origin = await BackupOrigin.OfAsync(source).ConfigureAwait(false);
         var files = inside is null ? null : Files;
         var copies = new BackupFiles(folder) { Known = new FileHashes(shelf.All) };
-        if (files is not null) await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
+        if (files is not null)
+            await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
 
         Tally.Begin("copying the database");
         var broken = new FileTally();
-        var sound = inside is null ? [] : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
+        var sound = inside is null
+            ? []
+            : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
         var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
         var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
-        if (files is not null) await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
+        if (files is not null)
+            await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
         var hadNoneOutside = await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false);
         var madeAt = now(); // The files may have taken hours.
         var copy = Manifest.CopyIn(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
-        var lostEvents = rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
-            ? await JournalGaps.LostEventsAsync(source.Db, store).ConfigureAwait(false)
-            : 0;
+        var lostEvents =
+            rows.ContainsKey(JournalSchema.Journal) && rows.ContainsKey(JournalSchema.Snapshots)
+                ? await JournalGaps.LostEventsAsync(source.Db, store).ConfigureAwait(false)
+                : 0;
 
-        var listHash = inside is null ? null : await DatabaseFileList.WriteAsync(folder, inside, sound, cancel).ConfigureAwait(false);
-        if (files is not null) await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
+        var listHash = inside is null
+            ? null
+            : await DatabaseFileList.WriteAsync(folder, inside, sound, cancel).ConfigureAwait(false);
+        if (files is not null)
+            await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
         var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
-        var manifest = new Manifest(format, id, store.Schema, madeAt, Manifest.HashOf(copy), rows, origin, server, copies.SummaryOf(Tally))
+        var manifest = new Manifest(
+            format,
+            id,
+            store.Schema,
+            madeAt,
+            Manifest.HashOf(copy),
+            rows,
+            origin,
+            server,
+            copies.SummaryOf(Tally)
+        )
         {
             BrokenFiles = broken.Skipped,
             LostEvents = lostEvents,
             IsStale = isStale,
             DatabaseFilesSha256 = listHash,
-            HasNoneOutside = format > Manifest.First && hadNoneOutside && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
+            HasNoneOutside =
+                format > Manifest.First
+                && hadNoneOutside
+                && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
         };
         if (files is not null && Tally.Skipped > 0)
             (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(doubt => Tally.Note(doubt.Text));

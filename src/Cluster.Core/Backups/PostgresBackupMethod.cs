@@ -16,17 +16,27 @@ internal sealed class PostgresBackupMethod : BackupMethod
         PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel);
 
     /// <summary>The rows are counted in the snapshot that is dumped.</summary>
-    public override async Task<SortedDictionary<string, long>> CopyAsync(WholeStore source, string file, CancellationToken cancel)
+    public override async Task<SortedDictionary<string, long>> CopyAsync(
+        WholeStore source,
+        string file,
+        CancellationToken cancel
+    )
     {
-        await source.Db.RunAsync($"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL lock_timeout = '{LockWait}'")
+        await source
+            .Db.RunAsync($"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL lock_timeout = '{LockWait}'")
             .ConfigureAwait(false);
         var snapshot = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
         string[] arguments =
         [
-            "--format=custom", $"--schema={source.Address.Schema}", $"--snapshot={snapshot}", $"--file={file}",
+            "--format=custom",
+            $"--schema={source.Address.Schema}",
+            $"--snapshot={snapshot}",
+            $"--file={file}",
             $"--lock-wait-timeout={LockWait}",
         ];
-        await PostgresTools.RunAsync(PostgresTools.For(source, "pg_dump"), source, arguments, cancel).ConfigureAwait(false);
+        await PostgresTools
+            .RunAsync(PostgresTools.For(source, "pg_dump"), source, arguments, cancel)
+            .ConfigureAwait(false);
         return await source.RowsAsync().ConfigureAwait(false);
     }
 
@@ -34,19 +44,28 @@ internal sealed class PostgresBackupMethod : BackupMethod
         PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.Copy], cancel);
 
     /// <summary>The program prints the table as the text of a <c>COPY</c>: a row a line, with tabs between its columns.</summary>
-    public override Task ReadPiecesAsync(Backup backup, IReadOnlySet<string> files, Action<FilePiece> found, CancellationToken cancel) =>
+    public override Task ReadPiecesAsync(
+        Backup backup,
+        IReadOnlySet<string> files,
+        Action<FilePiece> found,
+        CancellationToken cancel
+    ) =>
         PostgresTools.ReadAsync(
-            "pg_restore", ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.Copy],
+            "pg_restore",
+            ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.Copy],
             async output =>
             {
                 using var lines = new StreamReader(output);
                 while (await lines.ReadLineAsync(cancel).ConfigureAwait(false) is { } line)
                 {
                     if (line.Split('\t') is [var file, var part, var data] && files.Contains(file))
-                        found(new FilePiece(file, int.Parse(part, CultureInfo.InvariantCulture), ByteaText.Decode(data)));
+                        found(
+                            new FilePiece(file, int.Parse(part, CultureInfo.InvariantCulture), ByteaText.Decode(data))
+                        );
                 }
             },
-            cancel);
+            cancel
+        );
 
     public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
     {
@@ -55,15 +74,25 @@ internal sealed class PostgresBackupMethod : BackupMethod
     }
 
     public override async Task<IReadOnlyList<string>> RestoreAsync(
-        Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
+        Backup backup,
+        StoreAddress store,
+        IReadOnlyList<Migration> schema,
+        CancellationToken cancel
+    )
     {
         using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
-        if (((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major is var server && server < backup.Manifest.PostgresVersion)
+        if (
+            ((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major is var server
+            && server < backup.Manifest.PostgresVersion
+        )
             throw new BackupException(
-                $"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one.");
+                $"The backup is of PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. Restore it into that version or a newer one."
+            );
         // A backup of 0.2.0 records no version, and may need the newer programs that it was made with.
-        if (backup.Manifest.PostgresVersion > 0) await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
-        if (!backup.IsPostgres) await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
+        if (backup.Manifest.PostgresVersion > 0)
+            await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+        if (!backup.IsPostgres)
+            await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
         await target.Db.RunAsync($"SELECT pg_advisory_lock({PostgresEngine.SchemaLock})").ConfigureAwait(false); // A node that starts meanwhile waits.
         var isDumpLoaded = await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is not null;
         await PostgresEngine.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
@@ -75,16 +104,25 @@ internal sealed class PostgresBackupMethod : BackupMethod
         if (backup.IsPostgres && !isDumpLoaded)
         {
             var program = backup.Manifest.PostgresVersion > 0 ? PostgresTools.For(target, "pg_restore") : "pg_restore";
-            await PostgresTools.RunAsync(
-                program, target, ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy], cancel)
+            await PostgresTools
+                .RunAsync(
+                    program,
+                    target,
+                    ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy],
+                    cancel
+                )
                 .ConfigureAwait(false);
         }
 
         await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
-        var leftOut = backup.IsPostgres ? [] : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
+        var leftOut = backup.IsPostgres
+            ? []
+            : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
 
         // An application's table may be an extension's, which is not dumped, or was truncated before it was counted.
-        await target.ExpectAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsOurs(table.Key))).ConfigureAwait(false);
+        await target
+            .ExpectAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsOurs(table.Key)))
+            .ConfigureAwait(false);
         await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
         await RestoreMarker.WriteAsync(target, backup, hasTables: true).ConfigureAwait(false);
         await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);
@@ -96,11 +134,16 @@ internal sealed class PostgresBackupMethod : BackupMethod
     {
         var store = target.Address;
         var tables = await target.TablesAsync().ConfigureAwait(false);
-        if (tables.All(table => table == StorePreparation.HalfRestored)) return null;
+        if (tables.All(table => table == StorePreparation.HalfRestored))
+            return null;
         if (await RestoreMarker.ReadAsync(target).ConfigureAwait(false) is { } marker)
-            return marker.IsOf(backup) ? marker : throw marker.OfAnother(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
+            return marker.IsOf(backup)
+                ? marker
+                : throw marker.OfAnother(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
         var incarnations = tables.Contains("ac_life")
-            ? await target.Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}").ConfigureAwait(false)
+            ? await target
+                .Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}")
+                .ConfigureAwait(false)
             : [];
         foreach (var id in incarnations)
         {
@@ -109,7 +152,8 @@ internal sealed class PostgresBackupMethod : BackupMethod
         }
 
         throw new BackupException(
-            $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: " +
-            $"ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before");
+            $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. Name another database, or run: "
+                + $"ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before"
+        );
     }
 }

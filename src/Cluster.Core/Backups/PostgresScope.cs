@@ -7,16 +7,27 @@ internal static class PostgresScope
     private const string StaleAfter = "5 minutes";
 
     /// <summary>A note on the schemas that have tables and are no cluster's; null if there are none, and for SQLite.</summary>
-    public static async Task<string?> OtherSchemasAsync(WholeStore source) => !source.Address.IsPostgres ? null : await source.Db.AskAsync(
-        """
-        SELECT 'not in the backup: the tables of the schema ' || string_agg(schemaname, ', ' ORDER BY schemaname) FROM (
-            SELECT schemaname FROM pg_tables
-            WHERE schemaname <> 'information_schema' AND NOT starts_with(schemaname, 'pg_')
-            GROUP BY 1 HAVING NOT bool_or(tablename = 'ac_store')) others
-        """).ConfigureAwait(false) as string;
+    public static async Task<string?> OtherSchemasAsync(WholeStore source) =>
+        !source.Address.IsPostgres
+            ? null
+            : await source
+                .Db.AskAsync(
+                    """
+                    SELECT 'not in the backup: the tables of the schema ' || string_agg(schemaname, ', ' ORDER BY schemaname) FROM (
+                        SELECT schemaname FROM pg_tables
+                        WHERE schemaname <> 'information_schema' AND NOT starts_with(schemaname, 'pg_')
+                        GROUP BY 1 HAVING NOT bool_or(tablename = 'ac_store')) others
+                    """
+                )
+                .ConfigureAwait(false) as string;
 
     /// <summary>Whether the server is a standby that has replayed no commit lately, so that its data may be of any age.</summary>
-    public static async Task<bool> IsStaleAsync(WholeStore source) => source.Address.IsPostgres && await source.Db.AskAsync(
-        $"SELECT pg_is_in_recovery() AND coalesce(pg_last_xact_replay_timestamp() < now() - interval '{StaleAfter}', TRUE)")
-        .ConfigureAwait(false) is true;
+    public static async Task<bool> IsStaleAsync(WholeStore source) =>
+        source.Address.IsPostgres
+        && await source
+            .Db.AskAsync(
+                $"SELECT pg_is_in_recovery() AND coalesce(pg_last_xact_replay_timestamp() < now() - interval '{StaleAfter}', TRUE)"
+            )
+            .ConfigureAwait(false)
+            is true;
 }

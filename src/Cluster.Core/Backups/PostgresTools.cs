@@ -21,9 +21,12 @@ internal static partial class PostgresTools
         await ReadAsync(For(store, program), ["--version"], output => output.CopyToAsync(said, cancel), cancel)
             .ConfigureAwait(false);
         var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(said.ToArray())).Groups[1].Value;
-        return found == server.ToString(CultureInfo.InvariantCulture) ? server : throw new BackupException(
-            $"{program} has version {found} and the server {server}, so the backup could not be restored. " +
-            $"Put the programs of version {server} first on the PATH: apt-get install postgresql-client-{server}");
+        return found == server.ToString(CultureInfo.InvariantCulture)
+            ? server
+            : throw new BackupException(
+                $"{program} has version {found} and the server {server}, so the backup could not be restored. "
+                    + $"Put the programs of version {server} first on the PATH: apt-get install postgresql-client-{server}"
+            );
     }
 
     /// <summary>Debian's wrapper would take the newest version, so the server's is taken in its place.</summary>
@@ -31,10 +34,15 @@ internal static partial class PostgresTools
     /// <param name="program">Its name, which is returned unless the PATH leads to that wrapper.</param>
     public static string For(WholeStore store, string program)
     {
-        var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-            .Select(folder => Path.Combine(folder, program)).FirstOrDefault(File.Exists);
+        var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Select(folder => Path.Combine(folder, program))
+            .FirstOrDefault(File.Exists);
         var ofServer = $"/usr/lib/postgresql/{VersionOf(store)}/bin/{Path.GetFileName(program)}";
-        return onPath is not null && File.Exists(ofServer) && File.ResolveLinkTarget(onPath, returnFinalTarget: true)?.Name == "pg_wrapper"
+        return
+            onPath is not null
+            && File.Exists(ofServer)
+            && File.ResolveLinkTarget(onPath, returnFinalTarget: true)?.Name == "pg_wrapper"
             ? ofServer
             : program;
     }
@@ -54,10 +62,12 @@ internal static partial class PostgresTools
             var password = await store.Address.Postgres.Login.PasswordAsync().ConfigureAwait(false);
             foreach (var (name, value) in LibpqSettings.Of(server, text, password).Concat(certificates.Write(text)))
             {
-                if (!string.IsNullOrEmpty(value)) start.Environment[name] = value;
+                if (!string.IsNullOrEmpty(value))
+                    start.Environment[name] = value;
             }
             start.ArgumentList.Insert(0, $"--dbname=connect_timeout=15 sslpassword={certificates.KeyPassword}"); // libpq has no variable for that password.
-            foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"]) start.Environment.Remove(elsewhere);
+            foreach (var elsewhere in (string[])["PGSERVICE", "PGHOSTADDR"])
+                start.Environment.Remove(elsewhere);
         }
         FaultPoints.Pass("run", Path.GetFileName(program));
         await RunAsync(start, output => output.CopyToAsync(Stream.Null, cancel), cancel).ConfigureAwait(false);
@@ -66,8 +76,12 @@ internal static partial class PostgresTools
 
     /// <summary>Runs a program that needs no server, and passes its output to a reader.</summary>
     /// <inheritdoc cref="RunAsync(string, WholeStore?, string[], CancellationToken)" path="/exception" />
-    public static Task ReadAsync(string program, string[] arguments, Func<Stream, Task> read, CancellationToken cancel) =>
-        RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
+    public static Task ReadAsync(
+        string program,
+        string[] arguments,
+        Func<Stream, Task> read,
+        CancellationToken cancel
+    ) => RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
 
     private static int VersionOf(WholeStore store) => ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
 
@@ -84,13 +98,19 @@ internal static partial class PostgresTools
             using var process = Process.Start(start)!;
             using var ending = cancel.Register(process.Kill);
             var said = process.StandardError.ReadToEndAsync(cancel);
-            await using (var output = process.StandardOutput.BaseStream) await read(output).ConfigureAwait(false);
+            await using (var output = process.StandardOutput.BaseStream)
+                await read(output).ConfigureAwait(false);
             await process.WaitForExitAsync(cancel).ConfigureAwait(false);
-            if (process.ExitCode != 0) throw new BackupException($"{program} ended with {process.ExitCode}: {(await said.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim()}");
+            if (process.ExitCode != 0)
+                throw new BackupException(
+                    $"{program} ended with {process.ExitCode}: {(await said.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim()}"
+                );
         }
         catch (Win32Exception)
         {
-            throw new BackupException($"{program} is not on the PATH. Install PostgreSQL's client programs, in the server's version: apt-get install postgresql-client");
+            throw new BackupException(
+                $"{program} is not on the PATH. Install PostgreSQL's client programs, in the server's version: apt-get install postgresql-client"
+            );
         }
     }
 

@@ -26,21 +26,26 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancel)
     {
         if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
-            throw new BackupException($"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}.");
+            throw new BackupException(
+                $"The backup is of the PostgreSQL schema {backup.Manifest.Schema}. Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}."
+            );
         using var held = backup.Hold();
         var method = BackupMethod.For(store.IsPostgres);
         await method.HasTablesOfAsync(backup, store).ConfigureAwait(false); // Before the lock, which leaves a file.
-        if (store.File is { } file) Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        if (store.File is { } file)
+            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
         await using var alone = await FileToolLock.TakeAsync(store).ConfigureAwait(false);
         var hasTables = await method.HasTablesOfAsync(backup, store).ConfigureAwait(false);
-        if (Files is not null) await BackupFiles.GuardAsync(() => Files.PrepareAsync(hasTables, cancel)).ConfigureAwait(false);
+        if (Files is not null)
+            await BackupFiles.GuardAsync(() => Files.PrepareAsync(hasTables, cancel)).ConfigureAwait(false);
 
         Tally.Begin("verifying the backup");
         await backup.VerifyDatabaseAsync(cancel).ConfigureAwait(false);
         Tally.Begin("restoring the database");
         var leftOut = hasTables ? [] : await method.RestoreAsync(backup, store, schema, cancel).ConfigureAwait(false);
         HasBegun = true;
-        if (Files is not null) await BackupFiles.GuardAsync(() => Files.RunAsync(Tally, cancel)).ConfigureAwait(false);
+        if (Files is not null)
+            await BackupFiles.GuardAsync(() => Files.RunAsync(Tally, cancel)).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();
         await RestoreMarker.RemoveAsync(store).ConfigureAwait(false);
         return leftOut;
@@ -50,18 +55,28 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
     public static async Task EndIncarnationsAsync(WholeStore target)
     {
         var store = target.Address;
-        await target.Db.RunAsync($"UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored' WHERE state <> 'Out'").ConfigureAwait(false);
+        await target
+            .Db.RunAsync(
+                $"UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored' WHERE state <> 'Out'"
+            )
+            .ConfigureAwait(false);
         // Tokens that were given since the backup are known outside, also those after an earlier restore. None runs ahead of the clock.
         var token = $"{store.Sql.Greatest}(token + {TokensAheadMin}, {store.Sql.NowMs})";
-        await target.Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}").ConfigureAwait(false);
+        await target
+            .Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}")
+            .ConfigureAwait(false);
         var tables = await target.TablesAsync().ConfigureAwait(false);
         await BackupOrigin.RenewAsync(target).ConfigureAwait(false);
 
         // This copy is intended.
-        if (tables.Contains(StoreOrigin.Table)) await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
-        if (tables.Contains(FileTables.OwnersName)) await target.Db.RunAsync(FileOwners.DisownAll(store)).ConfigureAwait(false);
+        if (tables.Contains(StoreOrigin.Table))
+            await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
+        if (tables.Contains(FileTables.OwnersName))
+            await target.Db.RunAsync(FileOwners.DisownAll(store)).ConfigureAwait(false);
         if (tables.Contains(LeaseTable.Name))
-            await target.Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}").ConfigureAwait(false);
+            await target
+                .Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}")
+                .ConfigureAwait(false);
     }
 
     public static BackupException Runs(StoreAddress store) =>

@@ -18,10 +18,14 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     /// <summary>Null if the database has none. That of 0.3.0 has no row, and is of no backup.</summary>
     public static async Task<RestoreMarker?> ReadAsync(WholeStore target)
     {
-        if (!await Migrations.ExistsAsync(target.Db, target.Address, Table).ConfigureAwait(false)) return null;
-        var rows = await target.Db.ReadAsync(
-            row => new RestoreMarker(row.GetString(0), row.GetString(1), row.GetInt32(2) == 1),
-            $"SELECT * FROM {target.Address.Table(Table)}").ConfigureAwait(false);
+        if (!await Migrations.ExistsAsync(target.Db, target.Address, Table).ConfigureAwait(false))
+            return null;
+        var rows = await target
+            .Db.ReadAsync(
+                row => new RestoreMarker(row.GetString(0), row.GetString(1), row.GetInt32(2) == 1),
+                $"SELECT * FROM {target.Address.Table(Table)}"
+            )
+            .ConfigureAwait(false);
         return rows.FirstOrDefault() ?? new RestoreMarker("", "an unknown time", HasTables: false);
     }
 
@@ -29,13 +33,15 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     public static Task WriteAsync(WholeStore target, Backup backup, bool hasTables)
     {
         var table = target.Address.Table(Table);
-        return target.Db.RunAllAsync(
-        [
+        return target.Db.RunAllAsync([
             new($"DROP TABLE IF EXISTS {table}"),
             new($"CREATE TABLE {table}(backup TEXT PRIMARY KEY, made_at TEXT NOT NULL, has_tables INTEGER NOT NULL)"),
             new(
                 $"INSERT INTO {table} VALUES(@backup, @at, @tables)",
-                ("backup", backup.Manifest.Sha256), ("at", $"{backup.Manifest.MadeAt:u}"), ("tables", hasTables ? 1 : 0)),
+                ("backup", backup.Manifest.Sha256),
+                ("at", $"{backup.Manifest.MadeAt:u}"),
+                ("tables", hasTables ? 1 : 0)
+            ),
         ]);
     }
 
@@ -48,6 +54,8 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
 
     /// <param name="store">Has this marker.</param>
     /// <param name="wayOut">How to remove that database.</param>
-    public BackupException OfAnother(StoreAddress store, string wayOut) => new(
-        $"{StoreLocation.Describe(store)} holds an unfinished restore of the backup of {MadeAt}. Restore that one again, or {wayOut}");
+    public BackupException OfAnother(StoreAddress store, string wayOut) =>
+        new(
+            $"{StoreLocation.Describe(store)} holds an unfinished restore of the backup of {MadeAt}. Restore that one again, or {wayOut}"
+        );
 }

@@ -12,7 +12,11 @@ internal sealed class SqliteBackupMethod : BackupMethod
 
     public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) => Task.FromResult(0);
 
-    public override async Task<SortedDictionary<string, long>> CopyAsync(WholeStore source, string file, CancellationToken cancel)
+    public override async Task<SortedDictionary<string, long>> CopyAsync(
+        WholeStore source,
+        string file,
+        CancellationToken cancel
+    )
     {
         try
         {
@@ -36,19 +40,27 @@ internal sealed class SqliteBackupMethod : BackupMethod
     }
 
     public override async Task ReadPiecesAsync(
-        Backup backup, IReadOnlySet<string> files, Action<FilePiece> found, CancellationToken cancel)
+        Backup backup,
+        IReadOnlySet<string> files,
+        Action<FilePiece> found,
+        CancellationToken cancel
+    )
     {
         using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
         foreach (var file in files)
         {
-            await copy.Db.ReadAsync(
-                row =>
-                {
-                    cancel.ThrowIfCancellationRequested();
-                    found(new FilePiece(file, row.GetInt32(0), row.GetFieldValue<byte[]>(1)));
-                    return true;
-                },
-                $"SELECT part, data FROM {FileTables.PiecesName} WHERE file = @file", ("file", file)).ConfigureAwait(false);
+            await copy
+                .Db.ReadAsync(
+                    row =>
+                    {
+                        cancel.ThrowIfCancellationRequested();
+                        found(new FilePiece(file, row.GetInt32(0), row.GetFieldValue<byte[]>(1)));
+                        return true;
+                    },
+                    $"SELECT part, data FROM {FileTables.PiecesName} WHERE file = @file",
+                    ("file", file)
+                )
+                .ConfigureAwait(false);
         }
     }
 
@@ -57,16 +69,23 @@ internal sealed class SqliteBackupMethod : BackupMethod
         var file = FileOf(store);
         if (await MarkerOfAsync(store).ConfigureAwait(false) is { } marker)
             return marker.IsOf(backup) ? true : throw marker.OfAnother(store, $"delete {file}*");
-        if (SqliteMembershipTable.IsAnyLocked(store)) throw Restore.Runs(store);
+        if (SqliteMembershipTable.IsAnyLocked(store))
+            throw Restore.Runs(store);
 
         // A log that is left would be played into the new file.
         if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } taken)
-            throw new BackupException($"{taken} already exists and will not be overwritten. Move {file}* elsewhere, or name another file.");
+            throw new BackupException(
+                $"{taken} already exists and will not be overwritten. Move {file}* elsewhere, or name another file."
+            );
         return false;
     }
 
     public override async Task<IReadOnlyList<string>> RestoreAsync(
-        Backup backup, StoreAddress store, IReadOnlyList<Migration> schema, CancellationToken cancel)
+        Backup backup,
+        StoreAddress store,
+        IReadOnlyList<Migration> schema,
+        CancellationToken cancel
+    )
     {
         var file = FileOf(store);
         var begun = $"{file}.restoring";
@@ -74,7 +93,8 @@ internal sealed class SqliteBackupMethod : BackupMethod
         {
             Disk.DeleteFile($"{begun}-journal"); // Of a run that was killed.
             var own = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-            if (!OperatingSystem.IsWindows()) own.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            if (!OperatingSystem.IsWindows())
+                own.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
             await File.Open(begun, own).DisposeAsync().ConfigureAwait(false);
             await using (var copy = File.OpenRead(backup.Copy))
                 await Disk.WriteAsync(begun, copy, copy.Length, cancel).ConfigureAwait(false);
@@ -92,7 +112,8 @@ internal sealed class SqliteBackupMethod : BackupMethod
         }
         finally
         {
-            if (File.Exists(begun)) Disk.DeleteFile(begun);
+            if (File.Exists(begun))
+                Disk.DeleteFile(begun);
         }
     }
 
@@ -103,11 +124,14 @@ internal sealed class SqliteBackupMethod : BackupMethod
     private static async Task<RestoreMarker?> MarkerOfAsync(StoreAddress store)
     {
         var file = FileOf(store);
-        if (!File.Exists(file)) return null;
+        if (!File.Exists(file))
+            return null;
         try
         {
             // Only a connection that writes can roll back what a killed run has left in the journal.
-            using var target = await WholeStore.OpenAsync(store, writes: File.Exists($"{file}-journal")).ConfigureAwait(false);
+            using var target = await WholeStore
+                .OpenAsync(store, writes: File.Exists($"{file}-journal"))
+                .ConfigureAwait(false);
             return await RestoreMarker.ReadAsync(target).ConfigureAwait(false);
         }
         catch (Exception cause) when (StoreErrors.DamageIn(cause) is not null)

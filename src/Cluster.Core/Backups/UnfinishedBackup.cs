@@ -31,7 +31,8 @@ internal sealed class UnfinishedBackup : IDisposable
             Lock(folder, FileMode.Open).Dispose();
             return true;
         }
-        catch (Exception cause) when (cause is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
+        catch (Exception cause)
+            when (cause is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
         {
             return null;
         }
@@ -44,11 +45,14 @@ internal sealed class UnfinishedBackup : IDisposable
     /// <summary>Puts it on the disk under its lasting path, which it returns.</summary>
     public string Finish(string path)
     {
-        foreach (var file in Directory.GetFiles(Folder).Where(file => Path.GetFileName(file) != LockName)) Disk.FlushFile(file);
-        foreach (var below in Directory.GetDirectories(Folder)) Disk.FlushFolder(below);
+        foreach (var file in Directory.GetFiles(Folder).Where(file => Path.GetFileName(file) != LockName))
+            Disk.FlushFile(file);
+        foreach (var below in Directory.GetDirectories(Folder))
+            Disk.FlushFolder(below);
 
         // Windows renames no folder with an open file. Unix can remove the name first, so that nobody takes it for abandoned.
-        if (OperatingSystem.IsWindows()) _lock.Dispose();
+        if (OperatingSystem.IsWindows())
+            _lock.Dispose();
         Disk.DeleteFile(_lock.Name);
         _lock.Dispose();
         Disk.Rename(Folder, path);

@@ -17,20 +17,29 @@ internal sealed class WholeStore : IDisposable
     public StoreSession Db { get; }
 
     public static async Task<WholeStore> OpenAsync(StoreAddress store, bool writes = false) =>
-        new(store, await store.OpenAsync(SessionKind.Bulk, writes ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly).ConfigureAwait(false));
+        new(
+            store,
+            await store
+                .OpenAsync(SessionKind.Bulk, writes ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly)
+                .ConfigureAwait(false)
+        );
 
-    public static Task<WholeStore> OfFileAsync(string file, bool writes = false) => OpenAsync(StoreLocation.OfFile(file), writes);
+    public static Task<WholeStore> OfFileAsync(string file, bool writes = false) =>
+        OpenAsync(StoreLocation.OfFile(file), writes);
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
     public Task<HashSet<string>> TablesAsync() => Migrations.TablesAsync(Db, Address);
 
-    public async Task<string> TextAsync(string sql, params (string Name, object? Value)[] values) => (await Db.ReadAsync(row => row.GetString(0), sql, values).ConfigureAwait(false))[0];
+    public async Task<string> TextAsync(string sql, params (string Name, object? Value)[] values) =>
+        (await Db.ReadAsync(row => row.GetString(0), sql, values).ConfigureAwait(false))[0];
 
     public async Task<SortedDictionary<string, long>> RowsAsync()
     {
         var rows = new SortedDictionary<string, long>(StringComparer.Ordinal);
-        foreach (var table in await TablesAsync().ConfigureAwait(false)) rows[table] = await Db.CountAsync($"SELECT count(*) FROM {Address.Table(Quoted(table))}").ConfigureAwait(false);
+        foreach (var table in await TablesAsync().ConfigureAwait(false))
+            rows[table] = await Db.CountAsync($"SELECT count(*) FROM {Address.Table(Quoted(table))}")
+                .ConfigureAwait(false);
         return rows;
     }
 
@@ -38,7 +47,10 @@ internal sealed class WholeStore : IDisposable
     public async Task ExpectAsync(IEnumerable<KeyValuePair<string, long>> rows)
     {
         var found = await RowsAsync().ConfigureAwait(false);
-        foreach (var (table, count) in rows.Except(found)) throw new BackupException($"{table} has {found.GetValueOrDefault(table)} rows, and the manifest says {count}. Take another backup.");
+        foreach (var (table, count) in rows.Except(found))
+            throw new BackupException(
+                $"{table} has {found.GetValueOrDefault(table)} rows, and the manifest says {count}. Take another backup."
+            );
     }
 
     public void Dispose() => Db.Connection.Dispose();

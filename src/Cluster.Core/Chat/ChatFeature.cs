@@ -8,7 +8,8 @@ using Akka.Actor;
 namespace ActorCluster.Chat;
 
 /// <summary>Public rooms, private rooms and direct conversations.</summary>
-internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
+internal sealed class ChatFeature(NodeState node, RoomServices rooms)
+    : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
 {
     public override IReadOnlyList<WireType> WireTypes => RoomWire.Types;
 
@@ -18,7 +19,8 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms) : RoomKind
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {
-        if (Plan is not null) context.WarmUps.Add(RoomWarmUp.RunAsync(context.System, ProbeKey, Rooms.Journal));
+        if (Plan is not null)
+            context.WarmUps.Add(RoomWarmUp.RunAsync(context.System, ProbeKey, Rooms.Journal));
         return Task.CompletedTask;
     }
 

@@ -53,7 +53,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
 
     public long JoinedSeq(string user) => _members.GetValueOrDefault(user)?.Since ?? 0;
 
-    public long ReadsFrom(string user) => Math.Max(RoomAccess.FirstOf(_kind, JoinedSeq(user)), _erased?.ReadsFrom(user) ?? 0);
+    public long ReadsFrom(string user) =>
+        Math.Max(RoomAccess.FirstOf(_kind, JoinedSeq(user)), _erased?.ReadsFrom(user) ?? 0);
 
     bool IRoomRules.IsClosed => _isClosed;
 
@@ -66,40 +67,63 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     RoomDecision IRoomRules.Decide(RoomCommand command, long nowUnixMs) => Decide(command);
 
     /// <inheritdoc cref="IRoomRules.Decide" />
-    public RoomDecision Decide(RoomCommand command) => command switch
-    {
-        CreateCommand { Title.Length: > TitleCharactersMax } or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
-        SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => RoomRefusal.TextTooLong,
-        BlockCommand block => Block(block),
-        EraseCommand erase => RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]),
-        EndStreamCommand { How: StreamState.Stopped } stop => Stop(stop),
-        EndStreamCommand { How: StreamState.Interrupted } end => Open.End(end),
-        _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
-        CreateCommand or JoinCommand when _createdBy is null => Make(command),
-        SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) => Say(first, new CreatedEvent(first.User)),
-        CreateCommand => RoomRefusal.RoomExists,
-        JoinCommand join => Join(join),
-        LeaveCommand leave => Leave(leave.User),
-        ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
-        DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(delete, new RoomMember(delete.User, 0, RoomRole.Owner)),
-        ReactCommand { IsAdmin: true, IsOff: true } react when _createdBy is not null => Change(react, new RoomMember(react.User, 0, RoomRole.Owner)),
-        PinCommand { IsAdmin: true } pin when _createdBy is not null && JoinedSeq(pin.User) == 0 =>
-            _isClosed ? RoomRefusal.Closed : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
-        SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed ? RoomRefusal.Closed : say.ToEvent(),
-        EditCommand { User: "" } edit when _createdBy is not null => _isClosed ? RoomRefusal.Closed : Change(edit, new RoomMember("", 0)),
-        SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(set.User, set.Type, set.Data),
-        SayCommand say when _erased?.IsAbsent(say.User) == true => Say(say, new JoinedEvent(say.User)),
-        _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
-        ManageCommand manage => Manage(manage, _members[manage.User].Role),
-        DeleteCommand delete => Change(delete, _members[delete.User]),
-        _ when _isClosed => RoomRefusal.Closed,
-        SetDataCommand => RoomRefusal.NotAllowed,
-        SayCommand say => Say(say),
-        AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
-        EndStreamCommand end => Open.End(end),
-        ChangeCommand change => Change(change, _members[change.User]),
-        _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
-    };
+    public RoomDecision Decide(RoomCommand command) =>
+        command switch
+        {
+            CreateCommand { Title.Length: > TitleCharactersMax }
+            or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
+            SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } =>
+                RoomRefusal.TextTooLong,
+            BlockCommand block => Block(block),
+            EraseCommand erase => RoomDecision.Of([
+                .. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase),
+            ]),
+            EndStreamCommand { How: StreamState.Stopped } stop => Stop(stop),
+            EndStreamCommand { How: StreamState.Interrupted } end => Open.End(end),
+            _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
+            CreateCommand or JoinCommand when _createdBy is null => Make(command),
+            SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) => Say(
+                first,
+                new CreatedEvent(first.User)
+            ),
+            CreateCommand => RoomRefusal.RoomExists,
+            JoinCommand join => Join(join),
+            LeaveCommand leave => Leave(leave.User),
+            ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
+            DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(
+                delete,
+                new RoomMember(delete.User, 0, RoomRole.Owner)
+            ),
+            ReactCommand { IsAdmin: true, IsOff: true } react when _createdBy is not null => Change(
+                react,
+                new RoomMember(react.User, 0, RoomRole.Owner)
+            ),
+            PinCommand { IsAdmin: true } pin when _createdBy is not null && JoinedSeq(pin.User) == 0 => _isClosed
+                ? RoomRefusal.Closed
+                : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
+            SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed
+                ? RoomRefusal.Closed
+                : say.ToEvent(),
+            EditCommand { User: "" } edit when _createdBy is not null => _isClosed
+                ? RoomRefusal.Closed
+                : Change(edit, new RoomMember("", 0)),
+            SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(
+                set.User,
+                set.Type,
+                set.Data
+            ),
+            SayCommand say when _erased?.IsAbsent(say.User) == true => Say(say, new JoinedEvent(say.User)),
+            _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
+            ManageCommand manage => Manage(manage, _members[manage.User].Role),
+            DeleteCommand delete => Change(delete, _members[delete.User]),
+            _ when _isClosed => RoomRefusal.Closed,
+            SetDataCommand => RoomRefusal.NotAllowed,
+            SayCommand say => Say(say),
+            AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
+            EndStreamCommand end => Open.End(end),
+            ChangeCommand change => Change(change, _members[change.User]),
+            _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
+        };
 
     public IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq)
     {
@@ -108,7 +132,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         {
             case CreatedEvent created:
                 (_createdBy, _isOwned) = (created.User, created.IsOwned);
-                return _kind == RoomKind.Direct ? [.. RoomKey.PeopleOf(key).Select(user => Set(user, seq, RoomRole.Member))] : [Set(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
+                return _kind == RoomKind.Direct
+                    ? [.. RoomKey.PeopleOf(key).Select(user => Set(user, seq, RoomRole.Member))]
+                    : [Set(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
             case JoinedEvent(var user):
                 _invited.Remove(user);
                 Succession.Joins(user);
@@ -134,30 +160,46 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         }
     }
 
-    public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) => new(_createdBy, [.. _members.Values.OrderBy(m => m.Since)], clients)
-    {
-        State = _pinned.Seqs.IsEmpty ? null : _pinned,
-        Charter = Succession.SaveIn(new(_isOwned, _isClosed, [.. _banned.Order(StringComparer.Ordinal)], [.. _invited.Keys.Order(StringComparer.Ordinal)])
+    public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) =>
+        new(_createdBy, [.. _members.Values.OrderBy(m => m.Since)], clients)
         {
-            InvitedBy = [.. _invited.OrderBy(invited => invited.Key, StringComparer.Ordinal).Select(invited => invited.Value)],
-            Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
-            FirstReadable = _erased?.Save() ?? [],
-            OpenMessages = Open.Save(),
-        }),
-    };
+            State = _pinned.Seqs.IsEmpty ? null : _pinned,
+            Charter = Succession.SaveIn(
+                new(
+                    _isOwned,
+                    _isClosed,
+                    [.. _banned.Order(StringComparer.Ordinal)],
+                    [.. _invited.Keys.Order(StringComparer.Ordinal)]
+                )
+                {
+                    InvitedBy =
+                    [
+                        .. _invited
+                            .OrderBy(invited => invited.Key, StringComparer.Ordinal)
+                            .Select(invited => invited.Value),
+                    ],
+                    Blockers = [.. _blockers.Order(StringComparer.Ordinal)],
+                    FirstReadable = _erased?.Save() ?? [],
+                    OpenMessages = Open.Save(),
+                }
+            ),
+        };
 
     /// <inheritdoc />
     public void Restore(RoomSnapshot snapshot)
     {
         (_createdBy, _isOwned, _isClosed) = (snapshot.CreatedBy, snapshot.Charter.IsOwned, snapshot.Charter.IsClosed);
-        foreach (var member in snapshot.Members) _members[member.User] = member;
+        foreach (var member in snapshot.Members)
+            _members[member.User] = member;
         _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
         _banned.UnionWith(snapshot.Charter.Banned);
         _blockers.UnionWith(snapshot.Charter.Blockers);
-        foreach (var (index, user) in snapshot.Charter.Invited.Index()) _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
+        foreach (var (index, user) in snapshot.Charter.Invited.Index())
+            _invited[user] = snapshot.Charter.InvitedBy.ElementAtOrDefault(index) ?? "";
         Succession.Restore(snapshot.Charter);
         Open.Restore(snapshot.Charter.OpenMessages);
-        if (snapshot.Charter.FirstReadable.Count > 0) (_erased = new(_members)).Restore(snapshot.Charter);
+        if (snapshot.Charter.FirstReadable.Count > 0)
+            (_erased = new(_members)).Restore(snapshot.Charter);
     }
 
     private RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
@@ -168,9 +210,15 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private RoomDecision Stop(EndStreamCommand stop)
     {
         var own = stop.IsAdmin ? new RoomMember(stop.User, 0, RoomRole.Owner) : _members.GetValueOrDefault(stop.User);
-        if (own is null || _createdBy is null) return RoomRefusal.NotInRoom;
-        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(own.User)) return RoomRefusal.NoSuchMessage;
-        var may = own.User == message.User || own.User == stop.Asker || own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct;
+        if (own is null || _createdBy is null)
+            return RoomRefusal.NotInRoom;
+        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(own.User))
+            return RoomRefusal.NoSuchMessage;
+        var may =
+            own.User == message.User
+            || own.User == stop.Asker
+            || own.Role >= RoomRole.Moderator
+            || _kind == RoomKind.Direct;
         return may ? Open.End(stop) : RoomRefusal.NotAllowed;
     }
 
@@ -179,40 +227,66 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         : _blockers.Contains(block.User) == block.IsOff ? new BlockedEvent(block.User, block.IsOff)
         : default(RoomDecision);
 
-    private bool IsBlocked(string user) => _blockers.Count > 0 && RoomKey.IsConversationOf(key, user) && _blockers.Contains(RoomKey.OtherOf(key, user));
+    private bool IsBlocked(string user) =>
+        _blockers.Count > 0 && RoomKey.IsConversationOf(key, user) && _blockers.Contains(RoomKey.OtherOf(key, user));
 
     /// <summary>A blocked user may still read, and take back what they wrote.</summary>
-    private bool IsBlocked(RoomCommand command) => IsBlocked(command.User)
-        && command is not (LeaveCommand or DeleteCommand or ReactCommand { IsOff: true }) && (command is not JoinCommand || _createdBy is null);
+    private bool IsBlocked(RoomCommand command) =>
+        IsBlocked(command.User)
+        && command is not (LeaveCommand or DeleteCommand or ReactCommand { IsOff: true })
+        && (command is not JoinCommand || _createdBy is null);
 
     private RoomDecision Make(RoomCommand command)
     {
         var isDirect = _kind == RoomKind.Direct;
-        if (isDirect ? !RoomKey.PeopleOf(key).Contains(command.User) : _kind == RoomKind.Private && command is JoinCommand) return RoomRefusal.NotInvited;
+        if (
+            isDirect
+                ? !RoomKey.PeopleOf(key).Contains(command.User)
+                : _kind == RoomKind.Private && command is JoinCommand
+        )
+            return RoomRefusal.NotInvited;
         var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
-        if (command is not CreateCommand create) return created;
+        if (command is not CreateCommand create)
+            return created;
         created = created with { Type = create.Type, Data = create.Data };
         return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
     }
 
     private bool MaySetData(SetDataCommand set) =>
-        set.IsAdmin || (!_isClosed && _members.TryGetValue(set.User, out var own) && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct));
+        set.IsAdmin
+        || (
+            !_isClosed
+            && _members.TryGetValue(set.User, out var own)
+            && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct)
+        );
 
     private RoomDecision Join(JoinCommand join)
     {
-        if (_members.TryGetValue(join.User, out var known)) return new(null, KnownSeq: known.Since);
-        if (_erased?.IsAbsent(join.User) == true) return new JoinedEvent(join.User);
+        if (_members.TryGetValue(join.User, out var known))
+            return new(null, KnownSeq: known.Since);
+        if (_erased?.IsAbsent(join.User) == true)
+            return new JoinedEvent(join.User);
         var reopens = (_isClosed || _members.Count > 0) && Succession.Reclaims(join.User);
-        if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))) return RoomRefusal.NotInvited;
-        if (_banned.Contains(join.User)) return RoomRefusal.Removed;
-        if (_isClosed && !reopens) return RoomRefusal.Closed;
-        return _members.Count >= MembersMax ? RoomRefusal.RoomFull : new RoomDecision(new JoinedEvent(join.User)) { Then = Succession.AfterJoinOf(join.User) };
+        if (
+            _kind == RoomKind.Direct
+            || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))
+        )
+            return RoomRefusal.NotInvited;
+        if (_banned.Contains(join.User))
+            return RoomRefusal.Removed;
+        if (_isClosed && !reopens)
+            return RoomRefusal.Closed;
+        return _members.Count >= MembersMax
+            ? RoomRefusal.RoomFull
+            : new RoomDecision(new JoinedEvent(join.User)) { Then = Succession.AfterJoinOf(join.User) };
     }
 
     private RoomDecision Leave(string user)
     {
-        if (_kind == RoomKind.Direct) return default;
-        if (_members.ContainsKey(user)) return new RoomDecision(new LeftEvent(user)) { Then = Succession.AfterLeaveOf(user) };
+        if (_kind == RoomKind.Direct)
+            return default;
+        if (_members.ContainsKey(user))
+            return new RoomDecision(new LeftEvent(user)) { Then = Succession.AfterLeaveOf(user) };
         return _invited.ContainsKey(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
     }
 
@@ -220,18 +294,24 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
     {
         var user = erase.User;
-        if (erase.KeepsMembership(JoinedSeq(user))) yield break;
+        if (erase.KeepsMembership(JoinedSeq(user)))
+            yield break;
         var leave = erase.Keeps(Gains.Invitation) ? default : Leave(user);
-        if (leave.Event is { } left) yield return left;
-        foreach (var later in leave.Then ?? []) yield return later;
-        if (leave.Event is LeftEvent || Succession.Remembers(user)) yield return new ErasedEvent(user);
+        if (leave.Event is { } left)
+            yield return left;
+        foreach (var later in leave.Then ?? [])
+            yield return later;
+        if (leave.Event is LeftEvent || Succession.Remembers(user))
+            yield return new ErasedEvent(user);
     }
 
     private IEnumerable<RoomEvent> ErasePartner(EraseCommand erase)
     {
         var user = erase.User;
-        if (!RoomKey.PeopleOf(key).Contains(user)) yield break;
-        if (_blockers.Contains(user) && !erase.Keeps(Gains.Block)) yield return new BlockedEvent(user, IsOff: true);
+        if (!RoomKey.PeopleOf(key).Contains(user))
+            yield break;
+        if (_blockers.Contains(user) && !erase.Keeps(Gains.Block))
+            yield return new BlockedEvent(user, IsOff: true);
         yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessage) ? erase.UpTo : 0);
     }
 
@@ -244,7 +324,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             _ => RoomRole.Owner,
         };
         var whom = _members.GetValueOrDefault(manage.Whom);
-        if (_kind == RoomKind.Direct || own < needed || whom?.Role > own) return RoomRefusal.NotAllowed;
+        if (_kind == RoomKind.Direct || own < needed || whom?.Role > own)
+            return RoomRefusal.NotAllowed;
         var (refusal, isNews) = manage.Act switch
         {
             RoomAct.Invite when _banned.Contains(manage.Whom) => (RoomRefusal.Removed, false),
@@ -253,35 +334,57 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             RoomAct.Ban when _banned.Count >= ListedMax => (RoomRefusal.RoomFull, false),
             RoomAct.Ban => (RoomRefusal.None, !_banned.Contains(manage.Whom)),
             RoomAct.Forgive => (_banned.Contains(manage.Whom) ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
-            RoomAct.Remove => (whom is null && !_invited.ContainsKey(manage.Whom) ? RoomRefusal.NobodyThere : RoomRefusal.None, true),
-            RoomAct.Title => (manage.Text.Length > TitleCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None, true),
-            RoomAct.Topic => (manage.Text.Length > TopicCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None, true),
+            RoomAct.Remove => (
+                whom is null && !_invited.ContainsKey(manage.Whom) ? RoomRefusal.NobodyThere : RoomRefusal.None,
+                true
+            ),
+            RoomAct.Title => (
+                manage.Text.Length > TitleCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None,
+                true
+            ),
+            RoomAct.Topic => (
+                manage.Text.Length > TopicCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None,
+                true
+            ),
             RoomAct.Close => (RoomRefusal.None, !_isClosed),
             RoomAct.Open => (RoomRefusal.None, _isClosed),
             _ when whom is null => (RoomRefusal.NobodyThere, false),
-            _ when whom.Role == RoomRole.Owner && manage.Act != RoomAct.Owner && _members.Values.Count(m => m.Role == RoomRole.Owner) == 1 => (RoomRefusal.LastOwner, false),
+            _ when whom.Role == RoomRole.Owner
+                    && manage.Act != RoomAct.Owner
+                    && _members.Values.Count(m => m.Role == RoomRole.Owner) == 1 => (RoomRefusal.LastOwner, false),
             _ => (RoomRefusal.None, whom.Role != RoleOf(manage.Act)),
         };
-        if (refusal != RoomRefusal.None || !isNews) return refusal;
+        if (refusal != RoomRefusal.None || !isNews)
+            return refusal;
         return manage.Act switch
         {
             RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
             RoomAct.Close or RoomAct.Open => new ManagedEvent(manage.User, manage.Act, "", ""),
-            RoomAct.Remove or RoomAct.Ban => new RoomDecision(new ManagedEvent(manage.User, manage.Act, manage.Whom, ""))
+            RoomAct.Remove or RoomAct.Ban => new RoomDecision(
+                new ManagedEvent(manage.User, manage.Act, manage.Whom, "")
+            )
             {
-                Then = [.. Succession.AfterLeaveOf(manage.Whom), .. manage.Act == RoomAct.Ban ? WithdrawInvitationsBy(manage.Whom) : []],
+                Then =
+                [
+                    .. Succession.AfterLeaveOf(manage.Whom),
+                    .. manage.Act == RoomAct.Ban ? WithdrawInvitationsBy(manage.Whom) : [],
+                ],
             },
             _ => new ManagedEvent(manage.User, manage.Act, manage.Whom, ""),
         };
     }
 
-    private IEnumerable<RoomEvent> WithdrawInvitationsBy(string user) => _invited
-        .Where(invited => invited.Value == user && invited.Key != user).Select(invited => invited.Key).Order(StringComparer.Ordinal)
-        .Select(invited => new ManagedEvent("", RoomAct.Remove, invited, ""));
+    private IEnumerable<RoomEvent> WithdrawInvitationsBy(string user) =>
+        _invited
+            .Where(invited => invited.Value == user && invited.Key != user)
+            .Select(invited => invited.Key)
+            .Order(StringComparer.Ordinal)
+            .Select(invited => new ManagedEvent("", RoomAct.Remove, invited, ""));
 
     private RoomDecision Change(ChangeCommand change, RoomMember own)
     {
-        if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(own.User)) return RoomRefusal.NoSuchMessage;
+        if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(own.User))
+            return RoomRefusal.NoSuchMessage;
         var isOwn = message.User == own.User;
         ChangedEvent changed;
         switch (change)
@@ -296,9 +399,14 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return new DeletedEvent(own.User, delete.Of);
             case ReactCommand react:
                 changed = new ReactedEvent(own.User, react.Of, react.Emoji, react.IsOff);
-                if (changed.Apply(message, 0) == message) return default;
+                if (changed.Apply(message, 0) == message)
+                    return default;
                 var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
-                return !react.IsOff && (same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax) ? RoomRefusal.TooManyReactions : changed;
+                return
+                    !react.IsOff
+                    && (same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax)
+                    ? RoomRefusal.TooManyReactions
+                    : changed;
             case PinCommand pin:
                 return pin.Decide(_kind, own.Role, _pinned);
             default:
@@ -334,13 +442,14 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         }
     }
 
-    private static RoomRole RoleOf(RoomAct act) => act switch
-    {
-        RoomAct.Owner => RoomRole.Owner,
-        RoomAct.Moderator => RoomRole.Moderator,
-        RoomAct.Guest => RoomRole.Guest,
-        _ => RoomRole.Member,
-    };
+    private static RoomRole RoleOf(RoomAct act) =>
+        act switch
+        {
+            RoomAct.Owner => RoomRole.Owner,
+            RoomAct.Moderator => RoomRole.Moderator,
+            RoomAct.Guest => RoomRole.Guest,
+            _ => RoomRole.Member,
+        };
 
     private MemberChange Set(string user, long since, RoomRole role)
     {
@@ -354,6 +463,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         Succession.Leaves(user, isOwnWish);
         _invited.Remove(user);
         _members.Remove(user);
-        return heir is null ? [MemberChange.Gone(user)] : [MemberChange.Gone(user), Set(heir.User, heir.Since, RoomRole.Owner)];
+        return heir is null
+            ? [MemberChange.Gone(user)]
+            : [MemberChange.Gone(user), Set(heir.User, heir.Since, RoomRole.Owner)];
     }
 }

@@ -17,9 +17,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     private RoomDrafts? _drafts;
 
     public ChatRoomActor(string room, RoomOwnerSetup setup)
-        : this(room, setup, new ChatRoom(room))
-    {
-    }
+        : this(room, setup, new ChatRoom(room)) { }
 
     private ChatRoomActor(string key, RoomOwnerSetup setup, ChatRoom room)
         : base(key, setup, room)
@@ -30,14 +28,16 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props PropsOf(string room, RoomOwnerSetup setup) => EntitySetup.PropsOf(() => new ChatRoomActor(room, setup));
+    public static Props PropsOf(string room, RoomOwnerSetup setup) =>
+        EntitySetup.PropsOf(() => new ChatRoomActor(room, setup));
 
     protected override void Serve(object message, IActorRef sender)
     {
         switch (message)
         {
             case RoomCall { Command: AppendCommand } call:
-                if (Admit(call, sender)) Append(call, sender, mayLoad: true);
+                if (Admit(call, sender))
+                    Append(call, sender, mayLoad: true);
                 break;
             case Loaded loaded:
                 Take(loaded);
@@ -47,11 +47,13 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                 Outbox.Answer(saved.Caller, saved.Answer);
                 break;
             case DraftWanted wanted:
-                if (_drafts?.Find(wanted.Of) is { } draft) Outbox.Broadcast(WholeOf(wanted.Of, draft));
+                if (_drafts?.Find(wanted.Of) is { } draft)
+                    Outbox.Broadcast(WholeOf(wanted.Of, draft));
                 break;
             case EntitySubscribe when _drafts is not null:
                 base.Serve(message, sender);
-                foreach (var (of, open) in _drafts.Loaded) Outbox.Broadcast(WholeOf(of, open with { Text = "" }) with { IsReminder = true });
+                foreach (var (of, open) in _drafts.Loaded)
+                    Outbox.Broadcast(WholeOf(of, open with { Text = "" }) with { IsReminder = true });
                 break;
             case Review:
                 ReviewDrafts();
@@ -67,8 +69,10 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     {
         base.OnRecovered();
         BeginDrafts();
-        if (_drafts is null) return;
-        foreach (var of in _room.Open.Authors.Keys) Load(of, null, ActorRefs.Nobody);
+        if (_drafts is null)
+            return;
+        foreach (var of in _room.Open.Authors.Keys)
+            Load(of, null, ActorRefs.Nobody);
     }
 
     protected override RoomCommand WithMemory(RoomCommand found) =>
@@ -76,7 +80,8 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
 
     private void BeginDrafts()
     {
-        if (_drafts is not null || _room.Open.Authors.Count == 0) return;
+        if (_drafts is not null || _room.Open.Authors.Count == 0)
+            return;
         _drafts = new RoomDrafts(_room, _setup.Entities.Time);
         Timers.StartPeriodicTimer(nameof(Review), Review.Instance, s_reviewEvery);
     }
@@ -105,10 +110,14 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         var append = (AppendCommand)call.Command;
         var refusal = append.Of > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
         var before = _drafts?.Find(append.Of);
-        if (refusal == RoomRefusal.None && before is not null) refusal = _drafts!.Append(append);
+        if (refusal == RoomRefusal.None && before is not null)
+            refusal = _drafts!.Append(append);
 
         // A former owner may have stored and acknowledged the missing piece.
-        if (mayLoad && (refusal == RoomRefusal.None ? before is null : refusal == RoomRefusal.WrongPiece && append.IsStored))
+        if (
+            mayLoad
+            && (refusal == RoomRefusal.None ? before is null : refusal == RoomRefusal.WrongPiece && append.IsStored)
+        )
         {
             Load(append.Of, call, caller);
             return;
@@ -122,40 +131,66 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         }
 
         var draft = _drafts!.Find(append.Of)!;
-        if (!ReferenceEquals(draft, before)) Outbox.Broadcast(new DraftChanged(Key, append.Of, LastSequenceNr, append.Piece));
-        if (append.IsStored && !_drafts.IsStored(append.Of)) Save(new Saved(append.Of, draft, caller, answer));
-        else Outbox.Answer(caller, answer);
+        if (!ReferenceEquals(draft, before))
+            Outbox.Broadcast(new DraftChanged(Key, append.Of, LastSequenceNr, append.Piece));
+        if (append.IsStored && !_drafts.IsStored(append.Of))
+            Save(new Saved(append.Of, draft, caller, answer));
+        else
+            Outbox.Answer(caller, answer);
     }
 
-    private void Load(long of, RoomCall? call, IActorRef caller) => _setup.Journal.Drafts.FindAsync(Key, of).PipeTo(
-        Self, Self, rows => new Loaded(of, call, caller) { Draft = rows is [var row] ? row : Draft.Empty },
-        cause => new Loaded(of, call, caller) { Cause = cause });
+    private void Load(long of, RoomCall? call, IActorRef caller) =>
+        _setup
+            .Journal.Drafts.FindAsync(Key, of)
+            .PipeTo(
+                Self,
+                Self,
+                rows => new Loaded(of, call, caller) { Draft = rows is [var row] ? row : Draft.Empty },
+                cause => new Loaded(of, call, caller) { Cause = cause }
+            );
 
     private void Take(Loaded loaded)
     {
         if (loaded.Cause is { } cause)
         {
-            if (loaded.Call is { } failed) Outbox.Answer(loaded.Caller, EntityAnswer.Failed(failed.Number, EntityFailure.OfStore(cause)));
+            if (loaded.Call is { } failed)
+                Outbox.Answer(loaded.Caller, EntityAnswer.Failed(failed.Number, EntityFailure.OfStore(cause)));
             return;
         }
 
         var before = _drafts?.Find(loaded.Of);
         _drafts?.Stored(loaded.Of, loaded.Draft);
-        if (_drafts?.Find(loaded.Of) is { Version: > 0 } draft && draft != before) Outbox.Broadcast(WholeOf(loaded.Of, draft));
-        if (loaded.Call is { } call) Append(call, loaded.Caller, mayLoad: false);
+        if (_drafts?.Find(loaded.Of) is { Version: > 0 } draft && draft != before)
+            Outbox.Broadcast(WholeOf(loaded.Of, draft));
+        if (loaded.Call is { } call)
+            Append(call, loaded.Caller, mayLoad: false);
     }
 
     private void Save(Saved saved)
     {
         var work = new StatementWork(_setup.Journal.Drafts.Save(Key, saved.Of, saved.Draft), CancellationToken.None);
-        JournalStore.Of(Context.System).WriteAsync(work).PipeTo(
-            Self, Self, () => saved,
-            cause => saved with { Of = 0, Answer = EntityAnswer.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)) });
+        JournalStore
+            .Of(Context.System)
+            .WriteAsync(work)
+            .PipeTo(
+                Self,
+                Self,
+                () => saved,
+                cause =>
+                    saved with
+                    {
+                        Of = 0,
+                        Answer = EntityAnswer.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)),
+                    }
+            );
     }
 
-    private DraftChanged WholeOf(long of, Draft draft) => new(Key, of, LastSequenceNr, new Piece(draft.Version, Keep: 0, draft.Text));
+    private DraftChanged WholeOf(long of, Draft draft) =>
+        new(Key, of, LastSequenceNr, new Piece(draft.Version, Keep: 0, draft.Text));
 
-    private sealed record Loaded(long Of, RoomCall? Call, IActorRef Caller) : INoSerializationVerificationNeeded, IDeadLetterSuppression
+    private sealed record Loaded(long Of, RoomCall? Call, IActorRef Caller)
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression
     {
         public Draft Draft { get; init; } = Draft.Empty;
 
@@ -164,7 +199,8 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
 
     /// <summary>A draft was written; <c>Of</c> is 0 if that has failed.</summary>
     private sealed record Saved(long Of, Draft Draft, IActorRef Caller, EntityAnswer Answer)
-        : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression;
 
     private sealed class Review : INoSerializationVerificationNeeded, IDeadLetterSuppression
     {

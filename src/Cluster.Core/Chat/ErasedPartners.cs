@@ -31,11 +31,13 @@ internal sealed class ErasedPartners(Dictionary<string, RoomMember> members)
     public IReadOnlyList<MemberChange> AfterMessage() =>
         [.. _firstReadable.Keys.Where(IsAbsent).Select(user => Set(user, ReadsFrom(user) - 1))];
 
-    public IReadOnlyList<(string User, long Seq)> Save() => [.. _firstReadable.Select(first => (first.Key, first.Value))];
+    public IReadOnlyList<(string User, long Seq)> Save() =>
+        [.. _firstReadable.Select(first => (first.Key, first.Value))];
 
     public void Restore(RoomCharter charter)
     {
-        foreach (var (user, first) in charter.FirstReadable) _firstReadable[user] = first;
+        foreach (var (user, first) in charter.FirstReadable)
+            _firstReadable[user] = first;
     }
 
     private MemberChange Set(string user, long since)

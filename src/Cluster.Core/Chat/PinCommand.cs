@@ -35,13 +35,14 @@ internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
 
     public static readonly PinnedMessages None = new([]);
 
-    public PinnedMessages After(RoomEvent happened) => happened switch
-    {
-        PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.Of]),
-        PinnedEvent unpinned => new(Seqs.Remove(unpinned.Of)),
-        DeletedEvent deleted when Seqs.Contains(deleted.Of) => new(Seqs.Remove(deleted.Of)),
-        _ => this,
-    };
+    public PinnedMessages After(RoomEvent happened) =>
+        happened switch
+        {
+            PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.Of]),
+            PinnedEvent unpinned => new(Seqs.Remove(unpinned.Of)),
+            DeletedEvent deleted when Seqs.Contains(deleted.Of) => new(Seqs.Remove(deleted.Of)),
+            _ => this,
+        };
 }
 
 internal sealed class PinCodec : IRoomCodec
@@ -50,8 +51,18 @@ internal sealed class PinCodec : IRoomCodec
 
     public void Register(RoomCodecs codecs)
     {
-        codecs.Command<PinCommand>(10, "Pin", pin => new() { Of = pin.Of, Off = pin.IsOff }, wire => new(wire.User, wire.Of, wire.Off), Capability);
-        codecs.Event<PinnedEvent>("room.pinned.v1", pinned => new() { Of = pinned.Of, Off = pinned.IsOff }, wire => new(wire.User, wire.Of, wire.Off));
+        codecs.Command<PinCommand>(
+            10,
+            "Pin",
+            pin => new() { Of = pin.Of, Off = pin.IsOff },
+            wire => new(wire.User, wire.Of, wire.Off),
+            Capability
+        );
+        codecs.Event<PinnedEvent>(
+            "room.pinned.v1",
+            pinned => new() { Of = pinned.Of, Off = pinned.IsOff },
+            wire => new(wire.User, wire.Of, wire.Off)
+        );
         codecs.State("room.pins.v1", Write, Read);
     }
 
@@ -60,7 +71,8 @@ internal sealed class PinCodec : IRoomCodec
     {
         using var bytes = new MemoryStream();
         using var output = new CodedOutputStream(bytes);
-        foreach (var seq in pinned.Seqs) output.WriteInt64(seq);
+        foreach (var seq in pinned.Seqs)
+            output.WriteInt64(seq);
         output.Flush();
         return ByteString.CopyFrom(bytes.ToArray());
     }
@@ -69,7 +81,8 @@ internal sealed class PinCodec : IRoomCodec
     {
         using var input = new CodedInputStream(bytes.ToByteArray());
         var seqs = ImmutableArray.CreateBuilder<long>();
-        while (!input.IsAtEnd) seqs.Add(input.ReadInt64());
+        while (!input.IsAtEnd)
+            seqs.Add(input.ReadInt64());
         return new PinnedMessages(seqs.ToImmutable());
     }
 }

@@ -33,11 +33,25 @@ internal static class RoomWarmUp
             using var over = new CancellationTokenSource(Patience);
             var store = JournalStore.Of(system);
             // In this order: the last snapshot may be under way, and is saved with its event or not at all.
-            (string Table,
-                string Key)[] tables = [(JournalSchema.Journal, "persistence_id"), (JournalSchema.Snapshots, "persistence_id"), (RoomSchema.Members, "room")];
-            await store.WriteAsync(new StatementWork(
-                [.. tables.Select(t => new StoreStatement($"DELETE FROM {store.Address.Table(t.Table)} WHERE {t.Key} = @id", ("id", RoomJournal.IdOf(room))))],
-                over.Token)).ConfigureAwait(false);
+            (string Table, string Key)[] tables =
+            [
+                (JournalSchema.Journal, "persistence_id"),
+                (JournalSchema.Snapshots, "persistence_id"),
+                (RoomSchema.Members, "room"),
+            ];
+            await store
+                .WriteAsync(
+                    new StatementWork(
+                        [
+                            .. tables.Select(t => new StoreStatement(
+                                $"DELETE FROM {store.Address.Table(t.Table)} WHERE {t.Key} = @id",
+                                ("id", RoomJournal.IdOf(room))
+                            )),
+                        ],
+                        over.Token
+                    )
+                )
+                .ConfigureAwait(false);
         }
         catch (Exception)
         {
@@ -46,11 +60,18 @@ internal static class RoomWarmUp
 
         async Task LiveAsync(int messages, CancellationToken over)
         {
-            var owner = system.ActorOf(ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new EventRetention(TimeSpan.Zero, 0))));
+            var owner = system.ActorOf(
+                ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new EventRetention(TimeSpan.Zero, 0)))
+            );
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());
-                await Task.WhenAll(Enumerable.Range(1, messages + 1).Select(number => owner.Ask<EntityAnswers>(Call(client, number), over))).ConfigureAwait(false);
+                await Task.WhenAll(
+                        Enumerable
+                            .Range(1, messages + 1)
+                            .Select(number => owner.Ask<EntityAnswers>(Call(client, number), over))
+                    )
+                    .ConfigureAwait(false);
                 await owner.Ask<EntityAnswers>(new RoomQuery(room, 0, ""), over).ConfigureAwait(false);
             }
             finally
@@ -60,6 +81,12 @@ internal static class RoomWarmUp
         }
 
         RoomCall Call(ClientId client, int number) =>
-            new(room, number, number == 1 ? new JoinCommand("me") : new SayCommand("me", "Can you hear me?"), new CommandId(client, number), number - 1);
+            new(
+                room,
+                number,
+                number == 1 ? new JoinCommand("me") : new SayCommand("me", "Can you hear me?"),
+                new CommandId(client, number),
+                number - 1
+            );
     }
 }

@@ -18,15 +18,19 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
 
     /// <summary>The member who becomes the owner if this one goes: the highest role, then the earliest. Null if none is needed or there.</summary>
     public RoomMember? HeirOf(string user) =>
-        members.GetValueOrDefault(user)?.Role != RoomRole.Owner || members.Values.Any(other => other.User != user && other.Role == RoomRole.Owner)
+        members.GetValueOrDefault(user)?.Role != RoomRole.Owner
+        || members.Values.Any(other => other.User != user && other.Role == RoomRole.Owner)
             ? null
             : members.Values.Where(other => other.User != user).MinBy(other => (-(int)other.Role, other.Since));
 
     /// <summary>The user may come back as the owner, even if the room is closed.</summary>
-    public bool Reclaims(string user) => user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
+    public bool Reclaims(string user) =>
+        user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
 
     public IReadOnlyList<RoomEvent> AfterLeaveOf(string user) =>
-        HeirOf(user) is { } heir ? [Appoint(heir.User, heir.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)] : [];
+        HeirOf(user) is { } heir
+            ? [Appoint(heir.User, heir.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)]
+            : [];
 
     public IReadOnlyList<RoomEvent> AfterJoinOf(string user) =>
         _formerGuests.Contains(user) ? [Appoint(user, RoomAct.Guest)]
@@ -37,8 +41,10 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
     public void Leaves(string user, bool isOwnWish)
     {
         var role = members.GetValueOrDefault(user)?.Role;
-        if (role == RoomRole.Guest && _formerGuests.Count < ChatRoom.ListedMax) _formerGuests.Add(user);
-        if (role == RoomRole.Owner && members.Values.All(other => other.User == user || other.Role == RoomRole.Guest)) _lastOwner = isOwnWish ? user : "";
+        if (role == RoomRole.Guest && _formerGuests.Count < ChatRoom.ListedMax)
+            _formerGuests.Add(user);
+        if (role == RoomRole.Owner && members.Values.All(other => other.User == user || other.Role == RoomRole.Guest))
+            _lastOwner = isOwnWish ? user : "";
     }
 
     public void Joins(string user) => _formerGuests.Remove(user);
@@ -49,11 +55,16 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
     public void Forget(string user)
     {
         _formerGuests.Remove(user);
-        if (user == _lastOwner) _lastOwner = "";
+        if (user == _lastOwner)
+            _lastOwner = "";
     }
 
     public RoomCharter SaveIn(RoomCharter charter) =>
-        charter with { FormerGuests = [.. _formerGuests.Order(StringComparer.Ordinal)], LastOwner = _lastOwner };
+        charter with
+        {
+            FormerGuests = [.. _formerGuests.Order(StringComparer.Ordinal)],
+            LastOwner = _lastOwner,
+        };
 
     public void Restore(RoomCharter charter)
     {

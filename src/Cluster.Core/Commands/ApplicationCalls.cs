@@ -19,7 +19,8 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
     /// <summary>A container that cannot say so is asked for the service, since a rule that is overlooked would allow everything.</summary>
     public static bool IsRegistered(IServiceProvider services, Type service)
     {
-        if (services.GetService<IServiceProviderIsService>() is { } registry) return registry.IsService(service);
+        if (services.GetService<IServiceProviderIsService>() is { } registry)
+            return registry.IsService(service);
         using var scope = services.CreateScope();
         return scope.ServiceProvider.GetService(service) is not null;
     }
@@ -34,33 +35,46 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
     /// <summary>Returns the call's result, or throws what it throws.</summary>
     /// <exception cref="TimeoutException">It did not end in time, and may still run.</exception>
     /// <exception cref="ApplicationBusyException">It was not started.</exception>
-    public async Task<T> RunAsync<T>(Func<IServiceProvider, CancellationToken, Task<T>> call, CancellationToken stop = default)
+    public async Task<T> RunAsync<T>(
+        Func<IServiceProvider, CancellationToken, Task<T>> call,
+        CancellationToken stop = default
+    )
     {
         if (Interlocked.Increment(ref _running) > runningMax)
         {
             Interlocked.Decrement(ref _running);
-            throw new ApplicationBusyException($"{runningMax} earlier calls have not ended. The code must return when its token is cancelled.");
+            throw new ApplicationBusyException(
+                $"{runningMax} earlier calls have not ended. The code must return when its token is cancelled."
+            );
         }
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(timeout);
         var cancel = limit.Token;
         try
         {
-            return await Task.Run(() => InScopeAsync(call, cancel), CancellationToken.None).WaitAsync(cancel).ConfigureAwait(false);
+            return await Task.Run(() => InScopeAsync(call, cancel), CancellationToken.None)
+                .WaitAsync(cancel)
+                .ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested && !stop.IsCancellationRequested)
         {
-            throw new TimeoutException(string.Create(CultureInfo.InvariantCulture, $"It did not return within {timeout.TotalSeconds:0.###} s."));
+            throw new TimeoutException(
+                string.Create(CultureInfo.InvariantCulture, $"It did not return within {timeout.TotalSeconds:0.###} s.")
+            );
         }
     }
 
-    private async Task<T> InScopeAsync<T>(Func<IServiceProvider, CancellationToken, Task<T>> call, CancellationToken cancel)
+    private async Task<T> InScopeAsync<T>(
+        Func<IServiceProvider, CancellationToken, Task<T>> call,
+        CancellationToken cancel
+    )
     {
         try
         {
             cancel.ThrowIfCancellationRequested();
             var scope = services.CreateAsyncScope();
-            await using (scope.ConfigureAwait(false)) return await call(scope.ServiceProvider, cancel).ConfigureAwait(false);
+            await using (scope.ConfigureAwait(false))
+                return await call(scope.ServiceProvider, cancel).ConfigureAwait(false);
         }
         finally
         {

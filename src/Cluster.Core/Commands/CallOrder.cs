@@ -8,7 +8,8 @@ internal sealed class CallOrder<TKey>
 
     public Turn Enter(TKey key)
     {
-        lock (_last) return _last[key] = new Turn(this, key, _last.GetValueOrDefault(key)?.Ended ?? Task.CompletedTask);
+        lock (_last)
+            return _last[key] = new Turn(this, key, _last.GetValueOrDefault(key)?.Ended ?? Task.CompletedTask);
     }
 
     /// <summary>Await <see cref="Ready"/>, act, then dispose it.</summary>
@@ -24,7 +25,8 @@ internal sealed class CallOrder<TKey>
         {
             lock (order._last)
             {
-                if (order._last.GetValueOrDefault(key) == this) order._last.Remove(key);
+                if (order._last.GetValueOrDefault(key) == this)
+                    order._last.Remove(key);
             }
             _ended.TrySetResult();
         }

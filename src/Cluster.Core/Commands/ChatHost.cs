@@ -21,7 +21,13 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     private readonly EntityCalls _calls;
     private readonly ReadMarkWriter _marks;
 
-    public ChatHost(INodeView node, RoomSettings settings, RoomJournal journal, TimeProvider? clock = null, Meters? meters = null)
+    public ChatHost(
+        INodeView node,
+        RoomSettings settings,
+        RoomJournal journal,
+        TimeProvider? clock = null,
+        Meters? meters = null
+    )
     {
         _node = node;
         Entities = new EntityHost(node, settings, journal, clock ?? TimeProvider.System, meters);
@@ -31,7 +37,10 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         _marks = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
         _marks.Committed += Presence.AnnounceRead;
         Search = new MessageSearch(journal);
-        Rooms = Entities.Regions.Add(ChatRoomRegion.Has, new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf });
+        Rooms = Entities.Regions.Add(
+            ChatRoomRegion.Has,
+            new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
+        );
         Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
         Owners = new RoomOwnerSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
         {
@@ -93,7 +102,10 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Presence.Region.Connect(presence);
         Presence.Start(system);
         _store.System = system;
-        Entities.Start(system, system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.Holder));
+        Entities.Start(
+            system,
+            system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.Holder)
+        );
     }
 
     public bool TryAdmit() => _calls.TryAdmit();
@@ -101,13 +113,24 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
         _calls.CallAsync<RoomReply>(new RoomCall(room, _calls.NextNumber(), command, id, after));
 
-    public Task<RoomReply> ExecuteForClientAsync(string room, RoomCommand command, CommandId id, long after, bool inline) =>
-        _calls.CallAsync<RoomReply>(new RoomCall(room, _calls.NextNumber(), command, id, after), ofAClient: true, inline);
+    public Task<RoomReply> ExecuteForClientAsync(
+        string room,
+        RoomCommand command,
+        CommandId id,
+        long after,
+        bool inline
+    ) =>
+        _calls.CallAsync<RoomReply>(
+            new RoomCall(room, _calls.NextNumber(), command, id, after),
+            ofAClient: true,
+            inline
+        );
 
     public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
         withState ? RoomStates.ReadAsync(part => AskAsync(room, user, part)) : AskAsync(room, user, part: null);
 
-    public Task<MembershipStatus> OwnStateAsync(string room, string user) => AskAsync(room, user, new StatePart(IsOwn: true));
+    public Task<MembershipStatus> OwnStateAsync(string room, string user) =>
+        AskAsync(room, user, new StatePart(IsOwn: true));
 
     public void Follow(string key, IEntityListener listener) => Entities.Follow(key, listener);
 
@@ -139,5 +162,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     }
 
     private Task<MembershipStatus> AskAsync(string room, string user, StatePart? part) =>
-        _calls.AskAsync<MembershipStatus>(new RoomQuery(room, _calls.NextNumber(), user, part is not null) { Part = part ?? default });
+        _calls.AskAsync<MembershipStatus>(
+            new RoomQuery(room, _calls.NextNumber(), user, part is not null) { Part = part ?? default }
+        );
 }

@@ -13,8 +13,13 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Commands;
 
 /// <summary>Connects this node's callers and transports to the regions. It is added after the features that start them.</summary>
-internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature chat, PresenceFeature presence, ConferencesFeature conferences)
-    : NodeFeature
+internal sealed class ChatHostFeature(
+    NodeState node,
+    ChatHost host,
+    ChatFeature chat,
+    PresenceFeature presence,
+    ConferencesFeature conferences
+) : NodeFeature
 {
     private static readonly TimeSpan s_marksStoredWithin = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_draftsEvery = TimeSpan.FromSeconds(30);
@@ -29,8 +34,14 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
     public override void Configure(NodeContext context)
     {
         _transports = [.. context.Services.GetServices<IChatFront>()];
-        if (!node.OwnsCluster && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null && context.Services.GetService<IChatHost>() is null)
-            context.Log.Doubtful("IChatRooms, IPresence and IConferences cannot be injected on this node. Call services.AddClusterServices().");
+        if (
+            !node.OwnsCluster
+            && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null
+            && context.Services.GetService<IChatHost>() is null
+        )
+            context.Log.Doubtful(
+                "IChatRooms, IPresence and IConferences cannot be injected on this node. Call services.AddClusterServices()."
+            );
         Host.Presence.OtherNodes = OtherNodes;
         foreach (var (feature, region) in Regions)
         {
@@ -53,21 +64,29 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (chat.Plan is not { } plan) return;
-        context.Run(new("streamed-messages", "Abandoned streamed messages stay open", s_draftsEvery, _ => WakeRoomsWithDraftsAsync())
-        {
-            IsHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
-            IsPaused = () => Host.Owners.Journal.IsAway(),
-            Clock = node.Clock,
-        });
+        if (chat.Plan is not { } plan)
+            return;
+        context.Run(
+            new("streamed-messages", "Abandoned streamed messages stay open", s_draftsEvery, _ =>
+                WakeRoomsWithDraftsAsync()
+            )
+            {
+                IsHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
+                IsPaused = () => Host.Owners.Journal.IsAway(),
+                Clock = node.Clock,
+            }
+        );
     }
 
     public override async Task StopServingAsync()
     {
-        await Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops"))).ConfigureAwait(false);
+        await Task.WhenAll(_transports.Select(front => front.StopAsync(node.End?.Reason ?? "this node stops")))
+            .ConfigureAwait(false);
 
         // A client that has closed does not send its last marks again. The node must be able to stop while the database hangs.
-        await Host.FlushReadMarksAsync().WaitAsync(s_marksStoredWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Host.FlushReadMarksAsync()
+            .WaitAsync(s_marksStoredWithin)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
@@ -75,13 +94,17 @@ internal sealed class ChatHostFeature(NodeState node, ChatHost host, ChatFeature
     /// <summary>A room whose node has died together with the writer's must wake to interrupt its open messages.</summary>
     private async Task<NextStep> WakeRoomsWithDraftsAsync()
     {
-        foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false)) Host.AskForDraft(room, of: 0);
+        foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
+            Host.AskForDraft(room, of: 0);
         return NextStep.AfterPeriod;
     }
 
     private List<ClientNode> OtherNodes() =>
-    [
-        .. node.Snapshot.Members.Where(member => member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member))
-            .Select(member => new ClientNode(member.Address, member.Has(ReadNews.Capability))),
-    ];
+        [
+            .. node
+                .Snapshot.Members.Where(member =>
+                    member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member)
+                )
+                .Select(member => new ClientNode(member.Address, member.Has(ReadNews.Capability))),
+        ];
 }

@@ -23,7 +23,11 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
         OrderAsync(CloserOn(node), ChatNames.User(user), cancel);
 
-    public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default)
+    public Task<DisconnectResult> DisconnectSessionAsync(
+        string user,
+        string session,
+        CancellationToken cancel = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(session);
         return OrderAsync(CloserOn(node), $"{ChatNames.User(user)}\n{session}", cancel);
@@ -35,7 +39,8 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
     public void NotifyProfileChanged(string user)
     {
         user = ChatNames.User(user);
-        if (node.Membership is not { Joined.IsCompleted: true } membership) return;
+        if (node.Membership is not { Joined.IsCompleted: true } membership)
+            return;
         foreach (var member in membership.Snapshot.Members.Where(node.IsParticipant))
             node.System!.ActorSelection($"{member.Address}/user/{ProfileNotifier.Name}").Tell(user, ActorRefs.NoSender);
     }
@@ -48,26 +53,46 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
 
     private async Task<DisconnectResult> OrderAsync(string actor, string order, CancellationToken cancel)
     {
-        if (node.Membership is not { Joined.IsCompleted: true } membership) return new DisconnectResult(0, [node.Name]);
+        if (node.Membership is not { Joined.IsCompleted: true } membership)
+            return new DisconnectResult(0, [node.Name]);
         await membership.RefreshAsync().WaitAsync(cancel).ConfigureAwait(false); // A member may have joined since the last look.
         var members = membership.Snapshot.Members.Where(node.IsParticipant).ToList();
-        var closed = await Task.WhenAll(members.Select(member => AskAsync(membership, member, actor, order, cancel))).ConfigureAwait(false);
-        return new DisconnectResult(closed.Sum() ?? 0, [.. members.Where((_, i) => closed[i] is null).Select(member => member.Name)]);
+        var closed = await Task.WhenAll(members.Select(member => AskAsync(membership, member, actor, order, cancel)))
+            .ConfigureAwait(false);
+        return new DisconnectResult(
+            closed.Sum() ?? 0,
+            [.. members.Where((_, i) => closed[i] is null).Select(member => member.Name)]
+        );
     }
 
     /// <returns>What the member has counted; null without its answer.</returns>
-    private async Task<int?> AskAsync(MembershipAgent membership, Incarnation member, string actor, string order, CancellationToken cancel)
+    private async Task<int?> AskAsync(
+        MembershipAgent membership,
+        Incarnation member,
+        string actor,
+        string order,
+        CancellationToken cancel
+    )
     {
         // The order or its answer may be lost. Earlier asks stay open, because a slow policy makes the answer late.
         List<Task<int>> asked = [];
-        for (var since = Stopwatch.GetTimestamp(); askTimeout - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } left;)
+        for (
+            var since = Stopwatch.GetTimestamp();
+            askTimeout - Stopwatch.GetElapsedTime(since) is { Ticks: > 0 } left;
+
+        )
         {
-            if (membership.Snapshot.Find(member.Id) is not { State: IncarnationState.Up }) return 0; // A node that is downed closes all its connections.
+            if (membership.Snapshot.Find(member.Id) is not { State: IncarnationState.Up })
+                return 0; // A node that is downed closes all its connections.
             asked.Add(node.System!.ActorSelection($"{member.Address}/user/{actor}").Ask<int>(order, left, cancel));
-            await ((Task)Task.WhenAny(asked).WaitAsync(AskAgainAfter, cancel)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)Task.WhenAny(asked).WaitAsync(AskAgainAfter, cancel)).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing
+            );
             cancel.ThrowIfCancellationRequested();
-            if (asked.Find(answer => answer.IsCompletedSuccessfully) is { } answered) return await answered.ConfigureAwait(false);
-            if (asked.Exists(answer => answer.IsCompleted)) break;
+            if (asked.Find(answer => answer.IsCompletedSuccessfully) is { } answered)
+                return await answered.ConfigureAwait(false);
+            if (asked.Exists(answer => answer.IsCompleted))
+                break;
         }
 
         return null;
@@ -78,7 +103,8 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
         protected override void OnReceive(object message)
         {
             if (message is string user)
-                _ = Task.WhenAll(fronts.Select(front => front.RecheckAsync(user))).PipeTo(Sender, Self, success: ended => ended.Sum());
+                _ = Task.WhenAll(fronts.Select(front => front.RecheckAsync(user)))
+                    .PipeTo(Sender, Self, success: ended => ended.Sum());
         }
     }
 

@@ -23,8 +23,12 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<RoomReply> CreateAsync(
-        string room, string user, string title = "", string topic = "", CancellationToken cancel = default) =>
-        Inner.CreateAsync(room, user, title, topic, cancel);
+        string room,
+        string user,
+        string title = "",
+        string topic = "",
+        CancellationToken cancel = default
+    ) => Inner.CreateAsync(room, user, title, topic, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> JoinAsync(string room, string user, CancellationToken cancel = default) =>
@@ -36,27 +40,50 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<RoomReply> SayAsync(
-        string room, string user, string text, Guid? once = null, CancellationToken cancel = default) =>
-        Inner.SayAsync(room, user, text, once, cancel);
+        string room,
+        string user,
+        string text,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => Inner.SayAsync(room, user, text, once, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> DoAsync(
-        string room, string user, RoomAct act, string? whom = null, string text = "", bool isAdmin = false, CancellationToken cancel = default) =>
-        Inner.DoAsync(room, user, act, whom, text, isAdmin, cancel);
+        string room,
+        string user,
+        RoomAct act,
+        string? whom = null,
+        string text = "",
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => Inner.DoAsync(room, user, act, whom, text, isAdmin, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> EditAsync(
-        string room, string user, long seq, string text, CancellationToken cancel = default) =>
-        Inner.EditAsync(room, user, seq, text, cancel);
+        string room,
+        string user,
+        long seq,
+        string text,
+        CancellationToken cancel = default
+    ) => Inner.EditAsync(room, user, seq, text, cancel);
 
     /// <inheritdoc />
-    public virtual Task<RoomReply> DeleteAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Inner.DeleteAsync(room, user, seq, cancel);
+    public virtual Task<RoomReply> DeleteAsync(
+        string room,
+        string user,
+        long seq,
+        CancellationToken cancel = default
+    ) => Inner.DeleteAsync(room, user, seq, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> ReactAsync(
-        string room, string user, long seq, string emoji, bool isOff = false, CancellationToken cancel = default) =>
-        Inner.ReactAsync(room, user, seq, emoji, isOff, cancel);
+        string room,
+        string user,
+        long seq,
+        string emoji,
+        bool isOff = false,
+        CancellationToken cancel = default
+    ) => Inner.ReactAsync(room, user, seq, emoji, isOff, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<OwnRoom>> RoomsOfAsync(string user, CancellationToken cancel = default) =>
@@ -64,13 +91,19 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<FoundMessage>> SearchAsync(
-        string user, string text, int limit = 20, CancellationToken cancel = default) =>
-        Inner.SearchAsync(user, text, limit, cancel);
+        string user,
+        string text,
+        int limit = 20,
+        CancellationToken cancel = default
+    ) => Inner.SearchAsync(user, text, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<string>> MembersAsync(
-        string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
-        Inner.MembersAsync(room, behind, limit, cancel);
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.MembersAsync(room, behind, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task ReadUpToAsync(string room, string user, long seq, CancellationToken cancel = default) =>
@@ -78,48 +111,81 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<RoomEntry>> HistoryAsync(
-        string room, long after = 0, int limit = 100, CancellationToken cancel = default) =>
-        Inner.HistoryAsync(room, after, limit, cancel);
+        string room,
+        long after = 0,
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.HistoryAsync(room, after, limit, cancel);
 
     /// <inheritdoc />
-    public virtual IAsyncEnumerable<RoomEntry> ListenAsync(string room, long? after = null, CancellationToken cancel = default) =>
-        Inner.ListenAsync(room, after, cancel);
+    public virtual IAsyncEnumerable<RoomEntry> ListenAsync(
+        string room,
+        long? after = null,
+        CancellationToken cancel = default
+    ) => Inner.ListenAsync(room, after, cancel);
 
     /// <inheritdoc />
     public virtual Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default) =>
         Inner.IsMemberAsync(room, user, cancel);
 
     /// <inheritdoc />
-    public virtual Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Inner.PinMessageAsync(room, user, seq, cancel);
+    public virtual Task<RoomReply> PinMessageAsync(
+        string room,
+        string user,
+        long seq,
+        CancellationToken cancel = default
+    ) => Inner.PinMessageAsync(room, user, seq, cancel);
 
     /// <inheritdoc />
-    public virtual Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Inner.UnpinMessageAsync(room, user, seq, cancel);
+    public virtual Task<RoomReply> UnpinMessageAsync(
+        string room,
+        string user,
+        long seq,
+        CancellationToken cancel = default
+    ) => Inner.UnpinMessageAsync(room, user, seq, cancel);
 
     /// <inheritdoc />
-    public virtual Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default) =>
-        Inner.PinnedMessagesAsync(room, cancel);
+    public virtual Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(
+        string room,
+        CancellationToken cancel = default
+    ) => Inner.PinnedMessagesAsync(room, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> SendAsync(
-        string room, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        Inner.SendAsync(room, user, message, once, cancel);
+        string room,
+        string user,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => Inner.SendAsync(room, user, message, once, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> PostSystemMessageAsync(
-        string room, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        Inner.PostSystemMessageAsync(room, message, once, cancel);
+        string room,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => Inner.PostSystemMessageAsync(room, message, once, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> EditWithDataAsync(
-        string room, string user, long seq, string text, JsonElement data, CancellationToken cancel = default) =>
-        Inner.EditWithDataAsync(room, user, seq, text, data, cancel);
+        string room,
+        string user,
+        long seq,
+        string text,
+        JsonElement data,
+        CancellationToken cancel = default
+    ) => Inner.EditWithDataAsync(room, user, seq, text, data, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> SetDataAsync(
-        string room, string user, string type, JsonElement? data, bool isAdmin = false, CancellationToken cancel = default) =>
-        Inner.SetDataAsync(room, user, type, data, isAdmin, cancel);
+        string room,
+        string user,
+        string type,
+        JsonElement? data,
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => Inner.SetDataAsync(room, user, type, data, isAdmin, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) =>
@@ -127,23 +193,35 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<RoomInfo>> ListAsync(
-        string after = "", int limit = 100, CancellationToken cancel = default) =>
-        Inner.ListAsync(after, limit, cancel);
+        string after = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.ListAsync(after, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(
-        string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default) =>
-        Inner.HistoryBeforeAsync(room, before, limit, cancel);
+        string room,
+        long before = long.MaxValue,
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.HistoryBeforeAsync(room, before, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(
-        string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default) =>
-        Inner.SearchRoomAsync(room, text, before, limit, cancel);
+        string room,
+        string text,
+        long before = 0,
+        int limit = 20,
+        CancellationToken cancel = default
+    ) => Inner.SearchRoomAsync(room, text, before, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<MemberRole>> RolesAsync(
-        string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
-        Inner.RolesAsync(room, behind, limit, cancel);
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.RolesAsync(room, behind, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task TypingAsync(string room, string user, CancellationToken cancel = default) =>
@@ -151,44 +229,73 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<MessageFile> UploadAsync(
-        string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default) =>
-        Inner.UploadAsync(room, user, name, content, cancel);
+        string room,
+        string user,
+        string name,
+        ReadOnlyMemory<byte> content,
+        CancellationToken cancel = default
+    ) => Inner.UploadAsync(room, user, name, content, cancel);
 
     /// <inheritdoc />
     public virtual Task<MessageFile> UploadFromAsync(
-        string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
-        Inner.UploadFromAsync(room, user, name, content, length, cancel);
+        string room,
+        string user,
+        string name,
+        Stream content,
+        long length,
+        CancellationToken cancel = default
+    ) => Inner.UploadFromAsync(room, user, name, content, length, cancel);
 
     /// <inheritdoc />
-    public virtual Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) =>
-        Inner.OpenFileAsync(room, fileId, offset, cancel);
+    public virtual Task<Stream?> OpenFileAsync(
+        string room,
+        string fileId,
+        long offset = 0,
+        CancellationToken cancel = default
+    ) => Inner.OpenFileAsync(room, fileId, offset, cancel);
 
     /// <inheritdoc />
     public virtual Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) =>
         Inner.DownloadAsync(room, fileId, cancel);
 
     /// <inheritdoc />
-    public virtual Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default) =>
-        Inner.FindMessagesAsync(user, query, cancel);
+    public virtual Task<SearchResult> FindMessagesAsync(
+        string user,
+        SearchQuery query,
+        CancellationToken cancel = default
+    ) => Inner.FindMessagesAsync(user, query, cancel);
 
     /// <inheritdoc />
-    public virtual Task<SearchResult> MentionsOfAsync(string user, long before = 0, int limit = 20, CancellationToken cancel = default) =>
-        Inner.MentionsOfAsync(user, before, limit, cancel);
+    public virtual Task<SearchResult> MentionsOfAsync(
+        string user,
+        long before = 0,
+        int limit = 20,
+        CancellationToken cancel = default
+    ) => Inner.MentionsOfAsync(user, before, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<DirectoryPage> DirectoryAsync(
-        string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
-        Inner.DirectoryAsync(text, after, limit, cancel);
+        string text = "",
+        string after = "",
+        int limit = 50,
+        CancellationToken cancel = default
+    ) => Inner.DirectoryAsync(text, after, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<string>> InvitedAsync(
-        string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
-        Inner.InvitedAsync(room, behind, limit, cancel);
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => Inner.InvitedAsync(room, behind, limit, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> BlockAsync(
-        string user, string other, bool isOff = false, CancellationToken cancel = default) =>
-        Inner.BlockAsync(user, other, isOff, cancel);
+        string user,
+        string other,
+        bool isOff = false,
+        CancellationToken cancel = default
+    ) => Inner.BlockAsync(user, other, isOff, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) =>
@@ -196,24 +303,43 @@ public abstract class DelegatingChatRooms : IChatRooms
 
     /// <inheritdoc />
     public virtual Task<StreamResult> StreamAsync(
-        string room, string user, IAsyncEnumerable<string> pieces, StreamOptions? options = null, CancellationToken cancel = default) =>
-        Inner.StreamAsync(room, user, pieces, options, cancel);
+        string room,
+        string user,
+        IAsyncEnumerable<string> pieces,
+        StreamOptions? options = null,
+        CancellationToken cancel = default
+    ) => Inner.StreamAsync(room, user, pieces, options, cancel);
 
     /// <inheritdoc />
-    public virtual Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        Inner.StopMessageAsync(room, user, seq, cancel);
+    public virtual Task<RoomReply> StopMessageAsync(
+        string room,
+        string user,
+        long seq,
+        CancellationToken cancel = default
+    ) => Inner.StopMessageAsync(room, user, seq, cancel);
 
     /// <inheritdoc />
-    public virtual IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) =>
-        Inner.WatchMessageAsync(room, seq, cancel);
+    public virtual IAsyncEnumerable<RoomEntry> WatchMessageAsync(
+        string room,
+        long seq,
+        CancellationToken cancel = default
+    ) => Inner.WatchMessageAsync(room, seq, cancel);
 
     /// <inheritdoc />
     public virtual Task<IReadOnlyList<RoomEntry>> MessagesAsync(
-        string room, long before = long.MaxValue, int limit = 100, string? reader = null, CancellationToken cancel = default) =>
-        Inner.MessagesAsync(room, before, limit, reader, cancel);
+        string room,
+        long before = long.MaxValue,
+        int limit = 100,
+        string? reader = null,
+        CancellationToken cancel = default
+    ) => Inner.MessagesAsync(room, before, limit, reader, cancel);
 
     /// <inheritdoc />
     public virtual Task<RoomReply> EditSystemMessageAsync(
-        string room, long seq, string text, JsonElement? data = null, CancellationToken cancel = default) =>
-        Inner.EditSystemMessageAsync(room, seq, text, data, cancel);
+        string room,
+        long seq,
+        string text,
+        JsonElement? data = null,
+        CancellationToken cancel = default
+    ) => Inner.EditSystemMessageAsync(room, seq, text, data, cancel);
 }

@@ -3,7 +3,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.Commands;
 
 /// <summary>A client's command for one of the application's entities, which the kind's policy has allowed.</summary>
-internal sealed record EntityCommandRequest(EntityCalls Calls, string Key, CommandId Id, NamedJson Command) : Request<JsonResult>(Room: null)
+internal sealed record EntityCommandRequest(EntityCalls Calls, string Key, CommandId Id, NamedJson Command)
+    : Request<JsonResult>(Room: null)
 {
     public override RateCost Cost => RateCost.Change;
 

@@ -18,12 +18,18 @@ internal sealed class FileCalls(IRoomFiles files)
     {
         try
         {
-            return MessageFile.Of(await upload.StoreAsync(files, content, cancel).ConfigureAwait(false) ?? throw new HostException(
-                HostFailure.Busy, $"{upload.User} has uploaded too many files that no message names; they are removed after a day."));
+            return MessageFile.Of(
+                await upload.StoreAsync(files, content, cancel).ConfigureAwait(false)
+                    ?? throw new HostException(
+                        HostFailure.Busy,
+                        $"{upload.User} has uploaded too many files that no message names; they are removed after a day."
+                    )
+            );
         }
         catch (UploadException wrong)
         {
-            if (wrong.InnerException is { } ofStream) ExceptionDispatchInfo.Throw(ofStream);
+            if (wrong.InnerException is { } ofStream)
+                ExceptionDispatchInfo.Throw(ofStream);
             throw new ArgumentException($"The length is {upload.Bytes}, but {wrong.Message}.", nameof(content));
         }
     }
@@ -31,19 +37,25 @@ internal sealed class FileCalls(IRoomFiles files)
     /// <summary>Null if no message of the room has that file.</summary>
     public async Task<Stream?> OpenAsync(string room, string id, long offset, CancellationToken cancel)
     {
-        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file) return null;
+        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file)
+            return null;
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(offset, file.Bytes);
-        return offset == file.Bytes ? Stream.Null : await files.OpenAsync(id, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
+        return offset == file.Bytes
+            ? Stream.Null
+            : await files.OpenAsync(id, offset, file.Bytes - offset, cancel).ConfigureAwait(false);
     }
 
     /// <inheritdoc cref="OpenAsync" />
     public async Task<byte[]?> DownloadAsync(string room, string id, CancellationToken cancel)
     {
-        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file) return null;
-        if (file.Bytes > Array.MaxLength) throw new NotSupportedException("The file is too large for an array; use OpenFileAsync.");
+        if (await FindAsync(room, id).ConfigureAwait(false) is not { } file)
+            return null;
+        if (file.Bytes > Array.MaxLength)
+            throw new NotSupportedException("The file is too large for an array; use OpenFileAsync.");
         await using var source = await files.OpenAsync(id, 0, file.Bytes, cancel).ConfigureAwait(false);
-        if (source is null) return null;
+        if (source is null)
+            return null;
         var content = new byte[file.Bytes];
         try
         {
@@ -52,7 +64,8 @@ internal sealed class FileCalls(IRoomFiles files)
         }
         catch (DownloadException cause)
         {
-            if (await FindAsync(room, id).ConfigureAwait(false) is null) return null;
+            if (await FindAsync(room, id).ConfigureAwait(false) is null)
+                return null;
             throw new HostException(HostFailure.StoreUnavailable, cause.Message);
         }
     }

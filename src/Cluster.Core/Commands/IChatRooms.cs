@@ -21,7 +21,13 @@ public interface IChatRooms
     /// <returns>The room's first sequence number; rejected if the room exists.</returns>
     /// <exception cref="ChatRoomException">No reply arrived.</exception>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
-    Task<RoomReply> CreateAsync(string room, string user, string title = "", string topic = "", CancellationToken cancel = default);
+    Task<RoomReply> CreateAsync(
+        string room,
+        string user,
+        string title = "",
+        string topic = "",
+        CancellationToken cancel = default
+    );
 
     /// <summary>Makes the user a member. A public room that does not exist is created, with the user as its owner.</summary>
     /// <returns>
@@ -47,7 +53,13 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The message's sequence number; rejected if the user is not a member or the text is too long.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> SayAsync(string room, string user, string text, Guid? once = null, CancellationToken cancel = default);
+    Task<RoomReply> SayAsync(
+        string room,
+        string user,
+        string text,
+        Guid? once = null,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Changes the room, or a user's membership or role in it.</summary>
     /// <param name="room">The room.</param>
@@ -60,7 +72,14 @@ public interface IChatRooms
     /// <returns>The sequence number of the change, or 0 if nothing changed; rejected if the user is not allowed to make it.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> DoAsync(
-        string room, string user, RoomAct act, string? whom = null, string text = "", bool isAdmin = false, CancellationToken cancel = default);
+        string room,
+        string user,
+        RoomAct act,
+        string? whom = null,
+        string text = "",
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Replaces the text of one of the user's messages, in earlier history pages too.</summary>
     /// <returns>The sequence number of the change; rejected if the message does not exist or belongs to another user.</returns>
@@ -75,7 +94,14 @@ public interface IChatRooms
     /// <summary>Adds or removes a reaction to a message. The emoji has at most 16 UTF-16 code units.</summary>
     /// <inheritdoc cref="EditAsync" path="/returns" />
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> ReactAsync(string room, string user, long seq, string emoji, bool isOff = false, CancellationToken cancel = default);
+    Task<RoomReply> ReactAsync(
+        string room,
+        string user,
+        long seq,
+        string emoji,
+        bool isOff = false,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Returns up to 1,000 rooms that the user has joined or is invited to, the most recently active first.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
@@ -88,7 +114,12 @@ public interface IChatRooms
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<FoundMessage>> SearchAsync(string user, string text, int limit = 20, CancellationToken cancel = default);
+    Task<IReadOnlyList<FoundMessage>> SearchAsync(
+        string user,
+        string text,
+        int limit = 20,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Returns the names of a room's members, in the database's sort order.</summary>
     /// <param name="room">The room.</param>
@@ -96,7 +127,12 @@ public interface IChatRooms
     /// <param name="limit">1 to 1,000.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<string>> MembersAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default);
+    Task<IReadOnlyList<string>> MembersAsync(
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Records that the user has read up to a sequence number. The position never moves back.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
@@ -108,7 +144,12 @@ public interface IChatRooms
     /// <param name="limit">1 to 1,000.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<RoomEntry>> HistoryAsync(string room, long after = 0, int limit = 100, CancellationToken cancel = default);
+    Task<IReadOnlyList<RoomEntry>> HistoryAsync(
+        string room,
+        long after = 0,
+        int limit = 100,
+        CancellationToken cancel = default
+    );
 
     /// <summary>
     /// Streams a room's events as they happen, in order and without gaps, even while the room moves to another node. The stream
@@ -156,20 +197,35 @@ public interface IChatRooms
     /// <returns>The message's sequence number; rejected if the user is not a member, the text is too long, or a filter says so.</returns>
     /// <exception cref="ChatRoomException">There was no answer, or a member of the cluster runs a release without data.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the data is too large or nested too deeply.</exception>
-    Task<RoomReply> SendAsync(string room, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> SendAsync(
+        string room,
+        string user,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Posts a message of the server. It has no user and no files, and no client can send one.</summary>
     /// <returns>The message's sequence number; rejected if the room does not exist or is closed.</returns>
     /// <inheritdoc cref="SendAsync" path="/exception" />
-    Task<RoomReply> PostSystemMessageAsync(string room, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> PostSystemMessageAsync(
+        string room,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Replaces the text and the data of one of the user's messages. Its type stays.</summary>
     /// <inheritdoc cref="EditAsync" path="/returns" />
     /// <inheritdoc cref="SendAsync" path="/exception" />
-    Task<RoomReply> EditWithDataAsync(string room, string user, long seq, string text, JsonElement data, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> EditWithDataAsync(
+        string room,
+        string user,
+        long seq,
+        string text,
+        JsonElement data,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Replaces the room's type and data.</summary>
     /// <param name="room">The room.</param>
@@ -180,8 +236,14 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The sequence number of the change; rejected if the user is not allowed to make it.</returns>
     /// <inheritdoc cref="SendAsync" path="/exception" />
-    Task<RoomReply> SetDataAsync(string room, string user, string type, JsonElement? data, bool isAdmin = false, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> SetDataAsync(
+        string room,
+        string user,
+        string type,
+        JsonElement? data,
+        bool isAdmin = false,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Returns a room's title, topic, type and data; null if the room does not exist.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
@@ -201,8 +263,12 @@ public interface IChatRooms
     /// <param name="limit">1 to 1,000.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(string room, long before = long.MaxValue, int limit = 100, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<RoomEntry>> HistoryBeforeAsync(
+        string room,
+        long before = long.MaxValue,
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Searches one room for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.</summary>
     /// <param name="room">The room. The search ends when it has enough messages or reaches the beginning of the history.</param>
@@ -211,13 +277,22 @@ public interface IChatRooms
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops the search.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(string room, string text, long before = 0, int limit = 20, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<RoomEntry>> SearchRoomAsync(
+        string room,
+        string text,
+        long before = 0,
+        int limit = 20,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Returns a room's members with their roles, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
-    Task<IReadOnlyList<MemberRole>> RolesAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<MemberRole>> RolesAsync(
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Shows the room's clients that a member is typing. It may get lost; repeat it every 5 seconds.</summary>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
@@ -229,8 +304,13 @@ public interface IChatRooms
     /// </summary>
     /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the file is empty or too large.</exception>
-    Task<MessageFile> UploadAsync(string room, string user, string name, ReadOnlyMemory<byte> content, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<MessageFile> UploadAsync(
+        string room,
+        string user,
+        string name,
+        ReadOnlyMemory<byte> content,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>As <see cref="UploadAsync"/>, without holding the file in memory. After a failure there is no file.</summary>
     /// <param name="room">The room.</param>
@@ -242,8 +322,13 @@ public interface IChatRooms
     /// <exception cref="ChatRoomException">There was no answer, the user is not a member, or the room is closed.</exception>
     /// <exception cref="ArgumentException">A name is invalid, or the length is 0, too large or not that of the content.</exception>
     Task<MessageFile> UploadFromAsync(
-        string room, string user, string name, Stream content, long length, CancellationToken cancel = default) =>
-        throw Unsupported();
+        string room,
+        string user,
+        string name,
+        Stream content,
+        long length,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Opens the content of a file, which the caller disposes; null if no message of the room has a file with that id.</summary>
     /// <param name="room">The room.</param>
@@ -254,7 +339,8 @@ public interface IChatRooms
     /// The stream cannot seek. It throws an <see cref="IOException"/> if the store fails, or the file is damaged or deleted meanwhile.
     /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) => throw Unsupported();
+    Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Returns the content of a file; null if no message of the room has a file with that id.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
@@ -271,8 +357,12 @@ public interface IChatRooms
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<SearchResult> MentionsOfAsync(string user, long before = 0, int limit = 20, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<SearchResult> MentionsOfAsync(
+        string user,
+        long before = 0,
+        int limit = 20,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Lists the public rooms that have members.</summary>
     /// <param name="text">Looked for in name, title and topic, as <see cref="SearchQuery.Text"/> is; empty for all.</param>
@@ -280,13 +370,21 @@ public interface IChatRooms
     /// <param name="limit">1 to 100.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<DirectoryPage> DirectoryAsync(string text = "", string after = "", int limit = 50, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<DirectoryPage> DirectoryAsync(
+        string text = "",
+        string after = "",
+        int limit = 50,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Returns the users who are invited to a room, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
-    Task<IReadOnlyList<string>> InvitedAsync(string room, string behind = "", int limit = 100, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<string>> InvitedAsync(
+        string room,
+        string behind = "",
+        int limit = 100,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Keeps another user from writing to this one directly, and their clients from inviting this one; or ends that.</summary>
     /// <returns>The sequence number of the change in their conversation, or 0 if nothing changed.</returns>
@@ -310,17 +408,23 @@ public interface IChatRooms
     /// <exception cref="TimeoutException">No piece came for five minutes. The message is interrupted.</exception>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<StreamResult> StreamAsync(
-        string room, string user, IAsyncEnumerable<string> pieces, StreamOptions? options = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+        string room,
+        string user,
+        IAsyncEnumerable<string> pieces,
+        StreamOptions? options = null,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Ends an open message with its text so far. Its author, the author of the message that it replies to, and moderators may.</summary>
     /// <returns>The sequence number of the change, or 0 if the message was not open.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) => throw Unsupported();
+    Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Returns a message with its text so far, again whenever that grows, and last as it has ended.</summary>
     /// <returns>One entry for a message that is not open, and none if there is no such message.</returns>
-    IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) => throw Unsupported();
+    IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>Returns the newest messages before an event, the oldest first, without the room's other events.</summary>
     /// <param name="room">The room.</param>
@@ -330,15 +434,26 @@ public interface IChatRooms
     /// <param name="cancel">Stops only the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<IReadOnlyList<RoomEntry>> MessagesAsync(
-        string room, long before = long.MaxValue, int limit = 100, string? reader = null, CancellationToken cancel = default) =>
-        throw Unsupported();
+        string room,
+        long before = long.MaxValue,
+        int limit = 100,
+        string? reader = null,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>Replaces the text of a system message, and its data if that is given.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<RoomReply> EditSystemMessageAsync(
-        string room, long seq, string text, JsonElement? data = null, CancellationToken cancel = default) => throw Unsupported();
+        string room,
+        long seq,
+        string text,
+        JsonElement? data = null,
+        CancellationToken cancel = default
+    ) => throw Unsupported();
 
     /// <summary>The default body of members that were added after 0.2.0, so that earlier implementations still compile and load.</summary>
-    private NotSupportedException Unsupported([CallerMemberName] string member = "") => new(
-        $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. Implement it, or derive a decorator from DelegatingChatRooms.");
+    private NotSupportedException Unsupported([CallerMemberName] string member = "") =>
+        new(
+            $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. Implement it, or derive a decorator from DelegatingChatRooms."
+        );
 }

@@ -37,9 +37,7 @@ public interface IClientSessions
     /// changed. It returns at once, and an unreachable member or one that runs 0.2.1 misses it. By default it does nothing.
     /// </summary>
     /// <param name="user">The user's id.</param>
-    void NotifyProfileChanged(string user)
-    {
-    }
+    void NotifyProfileChanged(string user) { }
 }
 
 /// <summary>The result of a disconnect or a recheck.</summary>

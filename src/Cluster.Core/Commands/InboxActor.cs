@@ -9,6 +9,7 @@ internal sealed class InboxActor(EntityInbox entities, PresenceHost presence) : 
 {
     protected override void OnReceive(object message)
     {
-        if (!presence.TryReceive(message, Sender)) entities.Receive(message, Context);
+        if (!presence.TryReceive(message, Sender))
+            entities.Receive(message, Context);
     }
 }

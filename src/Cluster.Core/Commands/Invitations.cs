@@ -9,26 +9,35 @@ namespace ActorCluster.Commands;
 internal static class Invitations
 {
     /// <summary>The user on whose list a command may put its room; null for nobody.</summary>
-    public static string? InviteeOf(RoomCommand command) => command switch
-    {
-        ManageCommand { Act: RoomAct.Invite } manage => manage.Whom,
-        ConferenceCommand.Do { Act: ConferenceAct.Invite or ConferenceAct.Host, Whom.Length: > 0 } act => act.Whom,
-        _ => null,
-    };
+    public static string? InviteeOf(RoomCommand command) =>
+        command switch
+        {
+            ManageCommand { Act: RoomAct.Invite } manage => manage.Whom,
+            ConferenceCommand.Do { Act: ConferenceAct.Invite or ConferenceAct.Host, Whom.Length: > 0 } act => act.Whom,
+            _ => null,
+        };
 
     /// <summary>The command to send, or why there is none.</summary>
     /// <exception cref="HostException">The room did not answer.</exception>
-    public static async Task<Result<RoomCommand>> CheckAsync(string room, RoomCommand command, string invitee, IRoomHost host)
+    public static async Task<Result<RoomCommand>> CheckAsync(
+        string room,
+        RoomCommand command,
+        string invitee,
+        IRoomHost host
+    )
     {
-        if (await host.Store.BlockedByAsync(invitee, command.User).ConfigureAwait(false) is not { } blocked) return Rejections.DatabaseUnavailable();
+        if (await host.Store.BlockedByAsync(invitee, command.User).ConfigureAwait(false) is not { } blocked)
+            return Rejections.DatabaseUnavailable();
         if (blocked.Count > 0)
         {
             // A host has the conference on their list, so making an absent user one is an invitation.
-            var promotesParticipant = command is ConferenceCommand.Do { Act: ConferenceAct.Host }
+            var promotesParticipant =
+                command is ConferenceCommand.Do { Act: ConferenceAct.Host }
                 && (await host.MembershipAsync(room, invitee).ConfigureAwait(false)).JoinedSeq > 0;
             return promotesParticipant ? Result.Of(command) : Rejections.Of(RoomRefusal.Blocked, room);
         }
-        if (command is not ManageCommand invite) return Result.Of(command);
+        if (command is not ManageCommand invite)
+            return Result.Of(command);
 
         // An invitation that the user is not shown must not swallow this one.
         return await host.Store.BlockedInvitationAsync(invitee, room).ConfigureAwait(false) is { } unseen

@@ -28,10 +28,13 @@ internal sealed class ListReader(Func<string, ListPart, Task<IReadOnlyList<OwnRo
         lock (_users)
         {
             Tidy();
-            if (!_users.TryGetValue(user, out asker)) _users[user] = asker = new Asker();
-            if (asker.Waiting.Find(waiting => waiting.Part == part) is { } same) return same.Task;
+            if (!_users.TryGetValue(user, out asker))
+                _users[user] = asker = new Asker();
+            if (asker.Waiting.Find(waiting => waiting.Part == part) is { } same)
+                return same.Task;
             asker.Waiting.Add(question = new Question(part));
-            if (asker.IsReading) return question.Task;
+            if (asker.IsReading)
+                return question.Task;
             asker.IsReading = true;
         }
 
@@ -41,9 +44,10 @@ internal sealed class ListReader(Func<string, ListPart, Task<IReadOnlyList<OwnRo
 
     private async Task RunAsync(string user, Asker asker)
     {
-        for (var hasMore = true; hasMore;)
+        for (var hasMore = true; hasMore; )
         {
-            if (asker.Pace.WaitAt(Now) is { Ticks: > 0 } pause) await Task.Delay(pause, time).ConfigureAwait(false);
+            if (asker.Pace.WaitAt(Now) is { Ticks: > 0 } pause)
+                await Task.Delay(pause, time).ConfigureAwait(false);
             Question question;
             lock (_users)
             {
@@ -79,11 +83,13 @@ internal sealed class ListReader(Func<string, ListPart, Task<IReadOnlyList<OwnRo
     private void Tidy()
     {
         var now = Now;
-        if (now - _tidiedAt < s_credit) return;
+        if (now - _tidiedAt < s_credit)
+            return;
         _tidiedAt = now;
         foreach (var (user, asker) in _users)
         {
-            if (!asker.IsReading && asker.Pace.IsPaid(now)) _users.Remove(user);
+            if (!asker.IsReading && asker.Pace.IsPaid(now))
+                _users.Remove(user);
         }
     }
 

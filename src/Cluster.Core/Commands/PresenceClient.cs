@@ -8,15 +8,22 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
 {
     private readonly TrustedCalls _calls = new(host);
 
-    public async Task<IReadOnlyList<string>> OnlineAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
-        [.. (await OfAsync(users, cancel).ConfigureAwait(false)).Where(p => p.IsOnline).Select(p => p.User)];
+    public async Task<IReadOnlyList<string>> OnlineAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    ) => [.. (await OfAsync(users, cancel).ConfigureAwait(false)).Where(p => p.IsOnline).Select(p => p.User)];
 
-    public async Task<bool> IsOnlineAsync(string user, CancellationToken cancel = default) => (await OnlineAsync([user], cancel).ConfigureAwait(false)).Count > 0;
+    public async Task<bool> IsOnlineAsync(string user, CancellationToken cancel = default) =>
+        (await OnlineAsync([user], cancel).ConfigureAwait(false)).Count > 0;
 
-    public Task<IReadOnlyList<PersonPresence>> OfAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default)
+    public Task<IReadOnlyList<PersonPresence>> OfAsync(
+        IReadOnlyCollection<string> users,
+        CancellationToken cancel = default
+    )
     {
         ArgumentNullException.ThrowIfNull(users);
-        foreach (var user in users) ChatNames.User(user);
+        foreach (var user in users)
+            ChatNames.User(user);
         return _calls.SendAsync("", new PresenceQuery(users), cancel);
     }
 
@@ -35,7 +42,8 @@ internal sealed class PresenceClient(IChatHost host) : IPresence
 
         public void Dispose()
         {
-            if (Interlocked.Exchange(ref _isOver, 1) == 0) host.Presence.Disconnected(user);
+            if (Interlocked.Exchange(ref _isOver, 1) == 0)
+                host.Presence.Disconnected(user);
         }
     }
 }

@@ -21,11 +21,13 @@ internal sealed class ProfileNotifier(ImmutableArray<IChatFront> fronts) : Untyp
         switch (message)
         {
             case string user:
-                if (_changed.Count == 0) Timers.StartSingleTimer(nameof(Flush), new Flush(), s_gathersFor);
+                if (_changed.Count == 0)
+                    Timers.StartSingleTimer(nameof(Flush), new Flush(), s_gathersFor);
                 _changed.Add(user);
                 break;
             case Flush:
-                foreach (var front in fronts) front.ProfilesChanged(_changed);
+                foreach (var front in fronts)
+                    front.ProfilesChanged(_changed);
                 _changed.Clear();
                 break;
         }

@@ -33,13 +33,21 @@ internal sealed class RateLimits(int perUser, int perRoom, TimeProvider time)
     public Rejection? Count(string user, string? room, RateCost cost)
     {
         var now = time.GetElapsedTime(0);
-        if (_ofUsers.Take(user, now) is > 0 and var ofUser) return Busy(ofUser, $"You have sent {perUser} messages and changes within a minute; the rest waits.");
-        if (cost == RateCost.IfStored) _ofUsers.GiveBack(user);
-        if (cost != RateCost.Message || room is null) return null;
-        if (_inRooms.Take(room, now) is not (> 0 and var inRoom)) return null;
+        if (_ofUsers.Take(user, now) is > 0 and var ofUser)
+            return Busy(ofUser, $"You have sent {perUser} messages and changes within a minute; the rest waits.");
+        if (cost == RateCost.IfStored)
+            _ofUsers.GiveBack(user);
+        if (cost != RateCost.Message || room is null)
+            return null;
+        if (_inRooms.Take(room, now) is not (> 0 and var inRoom))
+            return null;
         _ofUsers.GiveBack(user);
-        return Busy(inRoom, $"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; the rest waits.");
+        return Busy(
+            inRoom,
+            $"{RoomKey.Describe(room, asBeginning: true)} takes {perRoom} messages a minute; the rest waits."
+        );
     }
 
-    private static Rejection Busy(int afterMs, string message) => new(nameof(HostFailure.Busy), message) { RetryAfterMs = afterMs };
+    private static Rejection Busy(int afterMs, string message) =>
+        new(nameof(HostFailure.Busy), message) { RetryAfterMs = afterMs };
 }

@@ -48,15 +48,23 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
         {
             isFirst = _waiting is null && _writing is null;
             batch = _waiting ??= new Batch();
-            if (batch.Marks.Count >= WaitingMax) return Task.FromResult(false);
-            ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(batch.Marks, (mark.User, mark.Room), out var exists);
+            if (batch.Marks.Count >= WaitingMax)
+                return Task.FromResult(false);
+            ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(
+                batch.Marks,
+                (mark.User, mark.Room),
+                out var exists
+            );
             known = (exists && known.Mark.Seq >= mark.Seq ? known.Mark : mark, known.Count + 1);
-            if (mark.Origin is null) batch.IsUrgent.TrySetResult();
-            else if (known.Count >= RepeatsMax) HurryForPile(batch);
+            if (mark.Origin is null)
+                batch.IsUrgent.TrySetResult();
+            else if (known.Count >= RepeatsMax)
+                HurryForPile(batch);
         }
 
         // Without the caller's execution context, which has nothing to do with the marks of others.
-        if (isFirst) ThreadPool.UnsafeQueueUserWorkItem(first => _ = RunAsync(first), batch, preferLocal: false);
+        if (isFirst)
+            ThreadPool.UnsafeQueueUserWorkItem(first => _ = RunAsync(first), batch, preferLocal: false);
         return batch.Done.Task;
     }
 
@@ -70,14 +78,16 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
             last = (_waiting ?? _writing)?.Done.Task;
         }
 
-        if (last is not null) await last.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (last is not null)
+            await last.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Under the lock. A client that reads in a loop must not drive the node's commits.</summary>
     private void HurryForPile(Batch batch)
     {
         var now = time.GetElapsedTime(0);
-        if (_piles.WaitAt(now) <= TimeSpan.Zero && batch.IsUrgent.TrySetResult()) _piles.Charge(s_perPile, now);
+        if (_piles.WaitAt(now) <= TimeSpan.Zero && batch.IsUrgent.TrySetResult())
+            _piles.Charge(s_perPile, now);
     }
 
     private async Task RunAsync(Batch? batch)
@@ -105,7 +115,8 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
         var urgent = batch.IsUrgent.Task;
         if (_pace.WaitAt(time.GetElapsedTime(0)) is { Ticks: > 0 } pause && !urgent.IsCompleted)
             await Task.WhenAny(urgent, Task.Delay(pause, time)).ConfigureAwait(false);
-        if (!urgent.IsCompleted) _pace.Charge(GatherFor, time.GetElapsedTime(0));
+        if (!urgent.IsCompleted)
+            _pace.Charge(GatherFor, time.GetElapsedTime(0));
     }
 
     private async Task CommitAsync(Batch batch)
@@ -116,7 +127,8 @@ internal sealed class ReadMarkWriter(Func<IReadOnlyList<ReadMark>, Task<bool>> w
             foreach (var marks in batch.Marks.Values.Select(known => known.Mark).Chunk(MarksPerCommit))
             {
                 isWritten = await write(marks).ConfigureAwait(false);
-                if (!isWritten) break;
+                if (!isWritten)
+                    break;
                 Committed?.Invoke(marks);
             }
 

@@ -9,7 +9,9 @@ internal sealed record ReadUpToRequest(string Room, long Seq) : Request<Nothing>
     public object? Origin { get; init; }
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context) =>
-        await context.Host.MarkReadAsync(new ReadMark(context.Caller.User, Room!, Seq) { Origin = Origin }).ConfigureAwait(false)
+        await context
+            .Host.MarkReadAsync(new ReadMark(context.Caller.User, Room!, Seq) { Origin = Origin })
+            .ConfigureAwait(false)
             ? default(Result<Nothing>)
             : Rejections.DatabaseUnavailable();
 }

@@ -12,65 +12,84 @@ internal static class Rejections
     /// <summary>Clients come back at different times.</summary>
     public static int BusyForMs => Random.Shared.Next(250, 1_000);
 
-    public static Rejection Overloaded() => new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = BusyForMs };
+    public static Rejection Overloaded() =>
+        new(nameof(HostFailure.Busy), "The server is overloaded; send it again later.") { RetryAfterMs = BusyForMs };
 
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
-    public static Rejection Of(RoomReply refused, string room) => refused switch
-    {
-        { Starts: { } starts } => new(nameof(RoomRefusal.Waiting), FormattableString.Invariant(
-            $"{RoomKey.Describe(room, asBeginning: true)} starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."))
-        { Starts = starts },
-        { Remark: ReplyRemark.HostAway } =>
-            new(nameof(RoomRefusal.Waiting), "No host is here. You wait until one comes and lets you in; join again to see."),
-        _ => Of(refused.Refusal, room),
-    };
+    public static Rejection Of(RoomReply refused, string room) =>
+        refused switch
+        {
+            { Starts: { } starts } => new(
+                nameof(RoomRefusal.Waiting),
+                FormattableString.Invariant(
+                    $"{RoomKey.Describe(room, asBeginning: true)} starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."
+                )
+            )
+            {
+                Starts = starts,
+            },
+            { Remark: ReplyRemark.HostAway } => new(
+                nameof(RoomRefusal.Waiting),
+                "No host is here. You wait until one comes and lets you in; join again to see."
+            ),
+            _ => Of(refused.Refusal, room),
+        };
 
-    public static Rejection OtherDevice(string room) => new("OtherDevice", $"You have joined {RoomKey.Describe(room)} on another device.");
+    public static Rejection OtherDevice(string room) =>
+        new("OtherDevice", $"You have joined {RoomKey.Describe(room)} on another device.");
 
     /// <summary>Clients come back within a second, and not all at the same moment.</summary>
     public static Rejection DatabaseUnavailable() =>
-        new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.") { RetryAfterMs = Random.Shared.Next(500, 1_000) };
+        new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.")
+        {
+            RetryAfterMs = Random.Shared.Next(500, 1_000),
+        };
 
     /// <summary>For the size of a page.</summary>
     public static Rejection? UnlessLimit(long limit, int max, string command) =>
         limit < 1 || limit > max ? Rejection.OutOfRange("limit", $"{command} needs a limit of 1 to {max}.") : null;
 
-    public static string Explain(RoomRefusal refusal, string room) => refusal switch
-    {
-        RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
-        RoomRefusal.RoomExists when ConferenceKey.Is(room) =>
-            $"Conference {ConferenceKey.NameOf(room)} exists. Join it, or take another name; once it has ended, a host can schedule it again.",
-        RoomRefusal.RoomExists => $"Room {room} exists; join it.",
-        RoomRefusal.TextTooLong =>
-            $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, " +
-            $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; split or shorten it.",
-        RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
-        RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
-        RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
-        RoomRefusal.Locked => $"{RoomKey.Describe(room, asBeginning: true)} is locked; ask a host to unlock it.",
-        RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
-        RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
-        RoomRefusal.NotHost => "Only a host may do that, or only the user concerned.",
-        RoomRefusal.NobodyThere => "Nobody of that name is there, or waits.",
-        RoomRefusal.LastHost => "A conference keeps one host; make somebody else a host first.",
-        RoomRefusal.MediaNotAllowed => $"{RoomKey.Describe(room, asBeginning: true)} is not for such media.",
-        RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
-        RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
-        RoomRefusal.Closed => $"{RoomKey.Describe(room, asBeginning: true)} is closed: it can be read, and an owner can open it again.",
-        RoomRefusal.LastOwner => "A room keeps one owner; make somebody else an owner first.",
-        RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
-        RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
-        RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
-        RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
-        RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
-        RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,
-        RoomRefusal.NoRaisedHand => "Only a user who has raised their hand can be brought on stage.",
-        RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
-        RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
-        RoomRefusal.WrongPiece => "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
-        RoomRefusal.TooManyOpen =>
-            $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. Try again when one has ended.",
-        _ => refusal.ToString(),
-    };
+    public static string Explain(RoomRefusal refusal, string room) =>
+        refusal switch
+        {
+            RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
+            RoomRefusal.RoomExists when ConferenceKey.Is(room) =>
+                $"Conference {ConferenceKey.NameOf(room)} exists. Join it, or take another name; once it has ended, a host can schedule it again.",
+            RoomRefusal.RoomExists => $"Room {room} exists; join it.",
+            RoomRefusal.TextTooLong =>
+                $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, "
+                    + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; split or shorten it.",
+            RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
+            RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
+            RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
+            RoomRefusal.Locked => $"{RoomKey.Describe(room, asBeginning: true)} is locked; ask a host to unlock it.",
+            RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
+            RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
+            RoomRefusal.NotHost => "Only a host may do that, or only the user concerned.",
+            RoomRefusal.NobodyThere => "Nobody of that name is there, or waits.",
+            RoomRefusal.LastHost => "A conference keeps one host; make somebody else a host first.",
+            RoomRefusal.MediaNotAllowed => $"{RoomKey.Describe(room, asBeginning: true)} is not for such media.",
+            RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
+            RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
+            RoomRefusal.Closed =>
+                $"{RoomKey.Describe(room, asBeginning: true)} is closed: it can be read, and an owner can open it again.",
+            RoomRefusal.LastOwner => "A room keeps one owner; make somebody else an owner first.",
+            RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
+            RoomRefusal.TooManyReactions =>
+                $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
+            RoomRefusal.NoSuchFile =>
+                "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
+            RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
+            RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
+            RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,
+            RoomRefusal.NoRaisedHand => "Only a user who has raised their hand can be brought on stage.",
+            RoomRefusal.NotOpen => "The message is not open: it has ended, or was not streamed.",
+            RoomRefusal.StillOpen => "The message is still being written. Edit it once it has ended.",
+            RoomRefusal.WrongPiece =>
+                "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
+            RoomRefusal.TooManyOpen =>
+                $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. Try again when one has ended.",
+            _ => refusal.ToString(),
+        };
 }

@@ -50,7 +50,9 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
     /// <summary>For a handler that spans rooms: those of them in which the policy allows the caller these effects.</summary>
     /// <exception cref="HostException">The policy has failed.</exception>
     public async Task<IReadOnlySet<string>> AllowedAsync(RoomEffects effects, IEnumerable<string> rooms) =>
-        Authorizer is null ? rooms.ToHashSet() : await Authorizer.AllowedAsync(Caller, effects, rooms).ConfigureAwait(false);
+        Authorizer is null
+            ? rooms.ToHashSet()
+            : await Authorizer.AllowedAsync(Caller, effects, rooms).ConfigureAwait(false);
 }
 
 /// <summary>A value, or why there is none.</summary>

@@ -31,23 +31,28 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
         ReadAsync(() => journal.MessagesAsync(room, after, last, limit, newest));
 
-    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) => ReadAsync(() => journal.Drafts.FindAsync(room, seq, user));
+    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) =>
+        ReadAsync(() => journal.Drafts.FindAsync(room, seq, user));
 
-    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) => ReadAsync(async () =>
-    {
-        var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
-        rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
-        return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
-    });
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
+        ReadAsync(async () =>
+        {
+            var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
+            rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
+            return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
+        });
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
-        LazyInitializer.EnsureInitialized(ref _lists, () => new ListReader(RoomsOfAsync, TimeProvider.System)).ReadAsync(user, part);
+        LazyInitializer
+            .EnsureInitialized(ref _lists, () => new ListReader(RoomsOfAsync, TimeProvider.System))
+            .ReadAsync(user, part);
 
-    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) => HostException.OfStoreAsync(async () =>
-    {
-        var readable = await journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
-        return await journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
-    });
+    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
+        HostException.OfStoreAsync(async () =>
+        {
+            var readable = await journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
+            return await journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
+        });
 
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
         ReadAsync(() => journal.Lists.MembersAsync(room, behind, limit, invited));
@@ -63,25 +68,35 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         using var turn = _hiding.Enter((command.User, room));
         await turn.Ready.ConfigureAwait(false);
         var reply = await answer.ConfigureAwait(false);
-        if (reply.Refusal != RoomRefusal.None || reply.Members == 0) return true;
+        if (reply.Refusal != RoomRefusal.None || reply.Members == 0)
+            return true;
         if (command is LeaveCommand)
             return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
 
         // A join with an event may be a retry, and must not undo a later leave. An earlier one comes from the next owner of an erased id.
         var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
-        if (before == 1) return true;
+        if (before == 1)
+            return true;
 
         // Pages join every room that they list, so most joins must not write.
-        if (await ReadAsync(() => journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false) is not { } hiders) return false;
-        if (!hiders.Contains(command.User)) return true;
-        if (!await WriteAsync(journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false)) return false;
+        if (
+            await ReadAsync(() => journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false)
+            is not { } hiders
+        )
+            return false;
+        if (!hiders.Contains(command.User))
+            return true;
+        if (!await WriteAsync(journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false))
+            return false;
         notice(command.User);
         return true;
     }
 
-    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => ReadAsync(() => journal.Catalog.FindAsync(room));
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) =>
+        ReadAsync(() => journal.Catalog.FindAsync(room));
 
-    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => ReadAsync(() => journal.Catalog.ListAsync(after, limit));
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) =>
+        ReadAsync(() => journal.Catalog.ListAsync(after, limit));
 
     public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
         ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
@@ -95,7 +110,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     private async Task<bool> WriteAsync(StoreStatement statement, int rows = 1)
     {
-        if (_system is not { } system) return false;
+        if (_system is not { } system)
+            return false;
         try
         {
             var work = new StatementWork(statement, CancellationToken.None) { Weight = rows };
@@ -117,7 +133,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         }
         catch (Exception e) when (IsOfTheStore(e))
         {
-            if (node.NotStarted is { } advice) throw new HostException(HostFailure.NotStarted, advice);
+            if (node.NotStarted is { } advice)
+                throw new HostException(HostFailure.NotStarted, advice);
             ThrowIfPermanent(e);
             return null;
         }
@@ -126,7 +143,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     /// <exception cref="HostException">Asking again would not help.</exception>
     private static void ThrowIfPermanent(Exception cause)
     {
-        if (HostException.OfStore(cause) is { IsRetryable: false } final) throw final;
+        if (HostException.OfStore(cause) is { IsRetryable: false } final)
+            throw final;
     }
 
     private static bool IsOfTheStore(Exception cause) => cause is DbException or TimeoutException or IOException;

@@ -13,7 +13,10 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
     public override Rejection? Validate(Caller caller) =>
         !Enum.IsDefined(Show) ? Rejection.OutOfRange("show", "There is no such availability.")
         : Rejection.UnlessLine(Text, "text") is not null || Text.Length > TextCharactersMax
-            ? Rejection.Invalid("text", $"A status has a text of {TextCharactersMax} characters at most, without control characters.")
+            ? Rejection.Invalid(
+                "text",
+                $"A status has a text of {TextCharactersMax} characters at most, without control characters."
+            )
         : null;
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)

@@ -13,7 +13,8 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
 
     /// <summary>The key of the chat room that the application names.</summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
-    public string KeyOf(string room) => room is not null && host.FormerNames.TryGetValue(room, out var now) ? now : ChatNames.Room(room!);
+    public string KeyOf(string room) =>
+        room is not null && host.FormerNames.TryGetValue(room, out var now) ? now : ChatNames.Room(room!);
 
     /// <param name="room">The room's key.</param>
     /// <param name="command">What is asked.</param>
@@ -23,7 +24,11 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     /// <exception cref="ChatRoomException">There was no answer.</exception>
     public Task<RoomReply> CommandAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
     {
-        var request = new RoomRequest(room, command, once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next());
+        var request = new RoomRequest(
+            room,
+            command,
+            once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next()
+        );
         return ExecuteAsync(Validated(new Caller(command.User), request), request, reusesId: once is null, cancel);
     }
 
@@ -38,7 +43,9 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
         where T : class
     {
         var caller = Validated(new Caller(user) { ReadsAsUser = true }, request);
-        var result = await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion: true, cancel).ConfigureAwait(false);
+        var result = await RoomCalls
+            .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion: true, cancel)
+            .ConfigureAwait(false);
         return result.Rejection?.Code == nameof(RoomRefusal.NotInRoom) ? null : ValueOf(result);
     }
 
@@ -46,22 +53,39 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     public Task<Result<T>> TrySendAsync<T>(string user, Request<T> request, CancellationToken cancel) =>
         RoomCalls.Told(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuestion: true, cancel);
 
-    private static Caller Validated(Caller caller, Request request) => request.Validate(caller) switch
-    {
-        null => caller,
-        { IsOutOfRange: true } invalid => throw new ArgumentOutOfRangeException(invalid.Parameter, invalid.Message),
-        var invalid => throw new ArgumentException(invalid.Message, invalid.Parameter),
-    };
+    private static Caller Validated(Caller caller, Request request) =>
+        request.Validate(caller) switch
+        {
+            null => caller,
+            { IsOutOfRange: true } invalid => throw new ArgumentOutOfRangeException(invalid.Parameter, invalid.Message),
+            var invalid => throw new ArgumentException(invalid.Message, invalid.Parameter),
+        };
 
-    private async Task<RoomReply> ExecuteAsync(Caller caller, RoomRequest request, bool reusesId, CancellationToken cancel)
+    private async Task<RoomReply> ExecuteAsync(
+        Caller caller,
+        RoomRequest request,
+        bool reusesId,
+        CancellationToken cancel
+    )
     {
         cancel.ThrowIfCancellationRequested();
         try
         {
-            var result = await _dispatcher.DispatchAsync(caller, request).AsTask().WaitAsync(cancel).ConfigureAwait(false);
+            var result = await _dispatcher
+                .DispatchAsync(caller, request)
+                .AsTask()
+                .WaitAsync(cancel)
+                .ConfigureAwait(false);
             var reply = result.Rejection is { } rejection ? ReplyOf(rejection) : result.Value;
-            if (reusesId) _ids.Answered(request.Id);
-            return reply is { ReadsFrom: 0, Remark: ReplyRemark.None } ? reply : reply with { ReadsFrom = 0, Remark = ReplyRemark.None };
+            if (reusesId)
+                _ids.Answered(request.Id);
+            return reply is { ReadsFrom: 0, Remark: ReplyRemark.None }
+                ? reply
+                : reply with
+                {
+                    ReadsFrom = 0,
+                    Remark = ReplyRemark.None,
+                };
         }
         catch (HostException failure)
         {
@@ -70,17 +94,30 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     }
 
     private async Task<T> AwaitAsync<T>(Caller caller, Request<T> request, bool isQuestion, CancellationToken cancel) =>
-        ValueOf(await RoomCalls.Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel).ConfigureAwait(false));
+        ValueOf(
+            await RoomCalls
+                .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel)
+                .ConfigureAwait(false)
+        );
 
-    private static RoomReply ReplyOf(Rejection rejection) => rejection.Code switch
-    {
-        nameof(RoomRefusal.Filtered) or MessageFilters.Failed => new RoomReply(RoomRefusal.Filtered, 0, 0) { Reason = rejection.Message },
-        var code when Enum.TryParse<RoomRefusal>(code, out var refusal) => new RoomReply(refusal, 0, 0),
-        _ => throw FailureOf(rejection),
-    };
+    private static RoomReply ReplyOf(Rejection rejection) =>
+        rejection.Code switch
+        {
+            nameof(RoomRefusal.Filtered) or MessageFilters.Failed => new RoomReply(RoomRefusal.Filtered, 0, 0)
+            {
+                Reason = rejection.Message,
+            },
+            var code when Enum.TryParse<RoomRefusal>(code, out var refusal) => new RoomReply(refusal, 0, 0),
+            _ => throw FailureOf(rejection),
+        };
 
     private static ChatRoomException FailureOf(Rejection rejection) =>
-        new(rejection.Message, mayHaveTakenEffect: false, isTransient: rejection is { RetryAfterMs: not null } or { Code: RoomRequest.NotSupported });
+        new(
+            rejection.Message,
+            mayHaveTakenEffect: false,
+            isTransient: rejection is { RetryAfterMs: not null } or { Code: RoomRequest.NotSupported }
+        );
 
-    private static T ValueOf<T>(Result<T> result) => result.Rejection is { } rejection ? throw FailureOf(rejection) : result.Value;
+    private static T ValueOf<T>(Result<T> result) =>
+        result.Rejection is { } rejection ? throw FailureOf(rejection) : result.Value;
 }

@@ -11,10 +11,16 @@ internal sealed record UploadRequest(string Room, string Name, long Bytes, long 
 
     public override Rejection? Validate(Caller caller) =>
         FileName.Of(Name) is null
-            ? Rejection.Invalid("name", $"attach needs a name of 1 to {FileName.CharactersMax} characters that can be seen, without a path.")
+            ? Rejection.Invalid(
+                "name",
+                $"attach needs a name of 1 to {FileName.CharactersMax} characters that can be seen, without a path."
+            )
         : Bytes <= 0 ? new Rejection("FileEmpty", "The file is empty, so there is nothing to send.")
         : Bytes > BytesMax
-            ? new Rejection("FileTooLarge", $"A file has at most {ByteSize.Describe(BytesMax)} ({BytesMax} bytes), and this one {Bytes}.")
+            ? new Rejection(
+                "FileTooLarge",
+                $"A file has at most {ByteSize.Describe(BytesMax)} ({BytesMax} bytes), and this one {Bytes}."
+            )
         : null;
 
     public override async Task<Result<string>> HandleAsync(RequestContext context)

@@ -16,7 +16,8 @@ internal sealed class Attendance
     /// <remarks>It is not stored: nodes name their connections every 2 s, also to a conference that has moved.</remarks>
     public void Connected(string user, long joinedSeq)
     {
-        if (joinedSeq > 0) _connected[user] = joinedSeq;
+        if (joinedSeq > 0)
+            _connected[user] = joinedSeq;
     }
 
     /// <summary>Those who were <see cref="Connected"/> during their present stay. Earlier stays are forgotten.</summary>
@@ -24,7 +25,8 @@ internal sealed class Attendance
     {
         foreach (var (user, joinedSeq) in _connected)
         {
-            if (joinedSeqOf(user) != joinedSeq) _connected.Remove(user);
+            if (joinedSeqOf(user) != joinedSeq)
+                _connected.Remove(user);
         }
 
         return _connected.Keys;
@@ -33,7 +35,11 @@ internal sealed class Attendance
     /// <summary>Those of whom nothing was heard for too long. A user who is named for the first time counts as heard now.</summary>
     public IReadOnlyList<string> Lost(IEnumerable<string> attended, TimeSpan now)
     {
-        _heard = attended.ToDictionary(user => user, user => _heard.GetValueOrDefault(user, now), StringComparer.Ordinal);
+        _heard = attended.ToDictionary(
+            user => user,
+            user => _heard.GetValueOrDefault(user, now),
+            StringComparer.Ordinal
+        );
         return [.. _heard.Where(h => now - h.Value > LostAfter).Select(h => h.Key).Order(StringComparer.Ordinal)];
     }
 }

@@ -32,9 +32,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private bool _isSure; // That the store has the same node. The answer to a choice may have been lost with the former owner.
 
     public ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media)
-        : this(room, setup, media, new Conference())
-    {
-    }
+        : this(room, setup, media, new Conference()) { }
 
     private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
         : base(room, setup, conference)
@@ -59,7 +57,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         {
             case Look:
                 var attended = _conference.Attended.Union(_attendance.StillConnected(_conference.JoinedSeq));
-                foreach (var user in _attendance.Lost(attended, Now)) Act(new ConferenceCommand.Lose(user));
+                foreach (var user in _attendance.Lost(attended, Now))
+                    Act(new ConferenceCommand.Lose(user));
                 break;
             case MediaLeaves leaves:
                 Take(leaves);
@@ -72,11 +71,13 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case Chosen chosen:
                 Take(chosen);
-                if (_conference.Media is { Life: not 0, HasRelays: true } && _conference.People.NeedingServer > 0) break;
+                if (_conference.Media is { Life: not 0, HasRelays: true } && _conference.People.NeedingServer > 0)
+                    break;
                 return;
             case Answered(var request, var assignment):
                 _isChoosing = false;
-                foreach (var command in _servers.Take(request, assignment)) Act(command);
+                foreach (var command in _servers.Take(request, assignment))
+                    Act(command);
                 break;
             default:
                 Attend(message, sender);
@@ -91,30 +92,40 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
         switch (message)
         {
             case EntitySubscribe listen:
-                foreach (var user in listen.Attending.Concat(listen.Watching)) _attendance.Heard(user, Now);
-                foreach (var user in listen.Attending) _attendance.Connected(user, _conference.JoinedSeq(user));
+                foreach (var user in listen.Attending.Concat(listen.Watching))
+                    _attendance.Heard(user, Now);
+                foreach (var user in listen.Attending)
+                    _attendance.Connected(user, _conference.JoinedSeq(user));
                 break;
             case RoomCall call:
                 _attendance.Heard(call.Command.User, Now);
-                if (call.Command is JoinCommand { IsAttended: true } join) _attendance.Connected(join.User, _conference.JoinedSeq(join.User));
-                if (_conference.Members == 0) _cameBy = (sender.Path.Address.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : sender.Path.Address).ToString();
+                if (call.Command is JoinCommand { IsAttended: true } join)
+                    _attendance.Connected(join.User, _conference.JoinedSeq(join.User));
+                if (_conference.Members == 0)
+                    _cameBy = (
+                        sender.Path.Address.HasLocalScope
+                            ? Cluster.Get(Context.System).SelfAddress
+                            : sender.Path.Address
+                    ).ToString();
                 break;
         }
     }
 
-    private PlacementRequest Request => new(_name, _conference.Plan.Expected > 0 ? _conference.Plan.Expected : null)
-    {
-        CameBy = _cameBy,
-        HasCameras = _conference.Plan.Media.HasFlag(MediaKinds.Camera),
-        IsWebinar = _conference.Plan.IsWebinar,
-    };
+    private PlacementRequest Request =>
+        new(_name, _conference.Plan.Expected > 0 ? _conference.Plan.Expected : null)
+        {
+            CameBy = _cameBy,
+            HasCameras = _conference.Plan.Media.HasFlag(MediaKinds.Camera),
+            IsWebinar = _conference.Plan.IsWebinar,
+        };
 
     /// <summary>A conference on several servers moves only the participants of that one, unless an operator moves all.</summary>
     private void Take(MediaLeaves leaves)
     {
         if (_conference.IsSpread && leaves.To.Length == 0)
         {
-            foreach (var command in _servers.Leave(leaves)) Act(command);
+            foreach (var command in _servers.Leave(leaves))
+                Act(command);
         }
         else if (leaves.Life == _conference.Media.Life && leaves.IsLost)
         {
@@ -131,27 +142,36 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     /// <summary>Chooses a node where people are here and the conference has none that lives; gives it back once nobody was here for a while.</summary>
     private void SeeToMedia()
     {
-        if (_media is not { } media || _isChoosing) return;
+        if (_media is not { } media || _isChoosing)
+            return;
         var life = _conference.Media.Life;
         var move = _move;
         _move = null;
-        if (_conference.WantsMedia) _wantedAt = Now;
+        if (_conference.WantsMedia)
+            _wantedAt = Now;
         if (move?.Life == life)
         {
             Choose(places => places.MoveAsync(_name, move.To.Length > 0 ? move.To : null));
         }
         else if (!_conference.WantsMedia)
         {
-            if (life != 0 && (_conference.HasEnded || Now - _wantedAt > EmptyFor)) Choose(places => ReleaseAsync(places, life));
+            if (life != 0 && (_conference.HasEnded || Now - _wantedAt > EmptyFor))
+                Choose(places => ReleaseAsync(places, life));
         }
         else if (Now >= _chooseAgainAt && !_conference.IsSpread && (!_isSure || !media.IsThere(life)))
         {
             Choose(places => places.PlaceAsync(Request));
         }
-        else if (Now >= _chooseAgainAt && _conference.Media.HasRelays && _servers.RequestIfDue(Now, media.IsThere) is { } request)
+        else if (
+            Now >= _chooseAgainAt
+            && _conference.Media.HasRelays
+            && _servers.RequestIfDue(Now, media.IsThere) is { } request
+        )
         {
             _isChoosing = true;
-            media.Places.AssignAsync(request).PipeTo(Self, Self, assignment => new Answered(request, assignment), _ => new Chosen(null));
+            media
+                .Places.AssignAsync(request)
+                .PipeTo(Self, Self, assignment => new Answered(request, assignment), _ => new Chosen(null));
         }
     }
 
@@ -163,7 +183,8 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
 
     private void Choose(Func<IMediaRooms, Task<PlacementDecision>> choose)
     {
-        if (_isChoosing || _media is not { } media) return;
+        if (_isChoosing || _media is not { } media)
+            return;
         _isChoosing = true;
         choose(media.Places).PipeTo(Self, Self, decision => new Chosen(decision), _ => new Chosen(null));
     }
@@ -178,7 +199,11 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 break;
             case { Node: { } node } decision:
                 _refusedPause = RefusedPause;
-                Act(new ConferenceCommand.Place(new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }));
+                Act(
+                    new ConferenceCommand.Place(
+                        new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }
+                    )
+                );
                 break;
             case { Reason: Released }:
                 _servers.Reset();
@@ -189,15 +214,20 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 _chooseAgainAt = Now + _refusedPause;
                 _refusedPause = _refusedPause * 2 < RefusedPauseMax ? _refusedPause * 2 : RefusedPauseMax;
                 // Written once, though its figures change with each try; programs that bring their own media are not troubled with it.
-                if (_conference.Media.Life != 0 || (_conference.Media == MediaPlace.None && !refused.LacksServer)) Act(new ConferenceCommand.Place(new MediaPlace("", 0, refused.Reason)));
+                if (_conference.Media.Life != 0 || (_conference.Media == MediaPlace.None && !refused.LacksServer))
+                    Act(new ConferenceCommand.Place(new MediaPlace("", 0, refused.Reason)));
                 break;
         }
     }
 
     /// <param name="Decision">Null: the store did not answer.</param>
-    private sealed record Chosen(PlacementDecision? Decision) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+    private sealed record Chosen(PlacementDecision? Decision)
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression;
 
-    private sealed record Answered(AssignmentRequest Request, Assignment Assignment) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+    private sealed record Answered(AssignmentRequest Request, Assignment Assignment)
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression;
 
     private sealed class Look : INoSerializationVerificationNeeded, IDeadLetterSuppression
     {

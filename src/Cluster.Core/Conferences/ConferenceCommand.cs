@@ -19,7 +19,8 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
 
         public override string? Capability => Plan.IsWebinar ? ConferenceWire.Stages : null;
 
-        public override Rejection? Validate(RoomKind kind) => Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
+        public override Rejection? Validate(RoomKind kind) =>
+            Plan.Fault() is { } fault ? Rejection.Invalid("plan", fault) : null;
     }
 
     /// <summary>Moves the start; null for at once.</summary>
@@ -36,33 +37,41 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
     /// <param name="Act">What.</param>
     /// <param name="Whom">To whom; empty for himself, or where it concerns all.</param>
     /// <param name="Sends">With <see cref="ConferenceAct.Send"/>.</param>
-    public sealed record Do(string User, ConferenceAct Act, string Whom = "", MediaKinds Sends = MediaKinds.None) : ConferenceCommand(User)
+    public sealed record Do(string User, ConferenceAct Act, string Whom = "", MediaKinds Sends = MediaKinds.None)
+        : ConferenceCommand(User)
     {
         /// <inheritdoc />
         public override uint Mark => MarkOf("do", whom: Whom, number: ((long)Act << 8) + (long)Sends);
 
         public override int TextLength => Whom.Length;
 
-        public override RoomEffects Effects => Act switch
-        {
-            ConferenceAct.Invite => RoomEffects.Invite,
-            ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => RoomEffects.None,
-            ConferenceAct.Mute or ConferenceAct.Unhand or ConferenceAct.Unstage when Whom.Length == 0 || Whom == User => RoomEffects.None,
-            _ => RoomEffects.Moderate,
-        };
+        public override RoomEffects Effects =>
+            Act switch
+            {
+                ConferenceAct.Invite => RoomEffects.Invite,
+                ConferenceAct.Unmute or ConferenceAct.Hand or ConferenceAct.Send => RoomEffects.None,
+                ConferenceAct.Mute
+                or ConferenceAct.Unhand
+                or ConferenceAct.Unstage when Whom.Length == 0 || Whom == User => RoomEffects.None,
+                _ => RoomEffects.Moderate,
+            };
 
-        public override string? Capability => Act switch
-        {
-            ConferenceAct.Invite => ConferenceWire.Capability,
-            ConferenceAct.RevokeLinks => ConferenceWire.Guests,
-            ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.Stages,
-            _ => null,
-        };
+        public override string? Capability =>
+            Act switch
+            {
+                ConferenceAct.Invite => ConferenceWire.Capability,
+                ConferenceAct.RevokeLinks => ConferenceWire.Guests,
+                ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.Stages,
+                _ => null,
+            };
 
         public override Rejection? Validate(RoomKind kind) =>
             !Enum.IsDefined(Act) ? Rejection.OutOfRange("act", "There is no such act.")
             : Whom.Length == 0 || ChatNames.IsUser(Whom) ? null
-            : Rejection.Invalid("whom", $"whom has 1 to {ChatNames.CharactersMax} characters and no control characters.");
+            : Rejection.Invalid(
+                "whom",
+                $"whom has 1 to {ChatNames.CharactersMax} characters and no control characters."
+            );
     }
 
     /// <summary>Its audio and video go over another node from now on. Never from outside.</summary>

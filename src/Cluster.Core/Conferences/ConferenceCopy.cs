@@ -12,7 +12,8 @@ internal sealed class ConferenceCopy
 
     public bool IsClosed => Read(_ => _head == long.MaxValue);
 
-    public void Restore(ConferenceState state, long head) => Change(head, () => _conference.Restore(new RoomSnapshot(null, [], [], state)));
+    public void Restore(ConferenceState state, long head) =>
+        Change(head, () => _conference.Restore(new RoomSnapshot(null, [], [], state)));
 
     public void Apply(RoomItem item) => Change(item.Seq, () => _conference.Apply(item.Event, item.Seq));
 
@@ -21,12 +22,17 @@ internal sealed class ConferenceCopy
 
     public T Read<T>(Func<Conference, T> read)
     {
-        lock (_conference) return read(_conference);
+        lock (_conference)
+            return read(_conference);
     }
 
     /// <summary>Who is in the conference and sends, on all of its servers.</summary>
-    public MediaUse Use() => Read(conference => conference.People.All.Where(person => person.Standing == PersonStanding.Here)
-        .Aggregate(default(MediaUse), (use, person) => use.Plus(person.UseIn(conference.Plan))));
+    public MediaUse Use() =>
+        Read(conference =>
+            conference
+                .People.All.Where(person => person.Standing == PersonStanding.Here)
+                .Aggregate(default(MediaUse), (use, person) => use.Plus(person.UseIn(conference.Plan)))
+        );
 
     /// <summary>False if that event has not arrived in time.</summary>
     public async Task<bool> ReachAsync(long seq, TimeSpan within)
@@ -35,7 +41,8 @@ internal sealed class ConferenceCopy
         while (Read(_ => _head < seq ? _changed.Task : null) is { } changed)
         {
             await changed.WaitAsync(patience.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (patience.IsCancellationRequested) return false;
+            if (patience.IsCancellationRequested)
+                return false;
         }
         return true;
     }

@@ -85,10 +85,21 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
 
     internal static ConferenceEntry From(RoomItem item)
     {
-        var entry = new ConferenceEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), KindOf(item.Event), item.Event.User);
+        var entry = new ConferenceEntry(
+            item.Seq,
+            DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs),
+            KindOf(item.Event),
+            item.Event.User
+        );
         return item.Event switch
         {
-            SaidEvent said => entry with { Text = said.Text, Type = said.Type, DataText = said.Data, IsDeleted = said.IsDeleted },
+            SaidEvent said => entry with
+            {
+                Text = said.Text,
+                Type = said.Type,
+                DataText = said.Data,
+                IsDeleted = said.IsDeleted,
+            },
             DeletedEvent deleted => entry with { Of = deleted.Of },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
             ConferenceEvent.Placed(var media) => entry with { Node = media.Node, Text = media.Reason },
@@ -97,18 +108,19 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         };
     }
 
-    private static ConferenceEntryKind KindOf(RoomEvent happened) => happened switch
-    {
-        CreatedEvent => ConferenceEntryKind.Created,
-        JoinedEvent => ConferenceEntryKind.Joined,
-        LeftEvent => ConferenceEntryKind.Left,
-        SaidEvent => ConferenceEntryKind.Said,
-        ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
-        DeletedEvent => ConferenceEntryKind.Deleted,
-        ErasedEvent => ConferenceEntryKind.Erased,
-        ConferenceEvent.Waits => ConferenceEntryKind.Waits,
-        ConferenceEvent.Placed => ConferenceEntryKind.Placed,
-        ConferenceEvent.Assigned => ConferenceEntryKind.Assigned,
-        _ => ConferenceEntryKind.Did,
-    };
+    private static ConferenceEntryKind KindOf(RoomEvent happened) =>
+        happened switch
+        {
+            CreatedEvent => ConferenceEntryKind.Created,
+            JoinedEvent => ConferenceEntryKind.Joined,
+            LeftEvent => ConferenceEntryKind.Left,
+            SaidEvent => ConferenceEntryKind.Said,
+            ConferenceEvent.Scheduled => ConferenceEntryKind.Scheduled,
+            DeletedEvent => ConferenceEntryKind.Deleted,
+            ErasedEvent => ConferenceEntryKind.Erased,
+            ConferenceEvent.Waits => ConferenceEntryKind.Waits,
+            ConferenceEvent.Placed => ConferenceEntryKind.Placed,
+            ConferenceEvent.Assigned => ConferenceEntryKind.Assigned,
+            _ => ConferenceEntryKind.Did,
+        };
 }

@@ -68,17 +68,20 @@ internal abstract record ConferenceEvent(string User) : RoomEvent(User)
 
         public override int TextLength => Whom.Length;
 
-        public override bool EndsMembershipOf(string user) => Act == ConferenceAct.End || (Act == ConferenceAct.Remove && user == Whom);
+        public override bool EndsMembershipOf(string user) =>
+            Act == ConferenceAct.End || (Act == ConferenceAct.Remove && user == Whom);
 
         public override bool Invites(string user) => Act == ConferenceAct.Invite && user == Whom;
 
-        public override EventFacts Describe() => new(RoomEntryKind.Did)
-        {
-            Act = Act,
-            Whom = Whom,
-            OwnFields = Act == ConferenceAct.Send ? json => ConferenceJson.WriteMedia(json, Sends)
-                : IsListed is { } isListed ? json => json.WriteBoolean("listed", isListed)
-                : null,
-        };
+        public override EventFacts Describe() =>
+            new(RoomEntryKind.Did)
+            {
+                Act = Act,
+                Whom = Whom,
+                OwnFields =
+                    Act == ConferenceAct.Send ? json => ConferenceJson.WriteMedia(json, Sends)
+                    : IsListed is { } isListed ? json => json.WriteBoolean("listed", isListed)
+                    : null,
+            };
     }
 }

@@ -29,22 +29,32 @@ internal sealed class ConferencePeople
     public Person? Find(string user) => _people.GetValueOrDefault(user);
 
     /// <summary>Who leads in place of a host: another host, else the earliest who is here, else who may come in. Never a guest.</summary>
-    public Person? SuccessorOf(string host, bool hasEnded) => All
-        .Where(other => !hasEnded || other.IsHost || other.ReadsAfterEnd) // The end makes even those welcome who only waited.
-        .Where(other => other.Name != host && (other.IsHost || other is { IsGuest: false, Standing: PersonStanding.Here or PersonStanding.Welcome }))
-        .OrderBy(other => (!other.IsHost, other.Standing != PersonStanding.Here, other.IsInvited, other.Since))
-        .ThenBy(other => other.Name, StringComparer.Ordinal)
-        .FirstOrDefault();
+    public Person? SuccessorOf(string host, bool hasEnded) =>
+        All.Where(other => !hasEnded || other.IsHost || other.ReadsAfterEnd) // The end makes even those welcome who only waited.
+            .Where(other =>
+                other.Name != host
+                && (
+                    other.IsHost || other is { IsGuest: false, Standing: PersonStanding.Here or PersonStanding.Welcome }
+                )
+            )
+            .OrderBy(other => (!other.IsHost, other.Standing != PersonStanding.Here, other.IsInvited, other.Since))
+            .ThenBy(other => other.Name, StringComparer.Ordinal)
+            .FirstOrDefault();
 
     /// <summary>Those who have the conference in their list of rooms.</summary>
     public List<string> Listed() =>
-        [.. All.Where(person => person.Standing == PersonStanding.Here || person.IsHost || person.IsInvited).Select(person => person.Name)];
+        [
+            .. All.Where(person => person.Standing == PersonStanding.Here || person.IsHost || person.IsInvited)
+                .Select(person => person.Name),
+        ];
 
     public void Set(Person person)
     {
-        if (!_people.ContainsKey(person.Name) && _people.Count >= Conference.KnownMax) ForgetOne();
+        if (!_people.ContainsKey(person.Name) && _people.Count >= Conference.KnownMax)
+            ForgetOne();
         var former = Find(person.Name);
-        if ((former?.Zone, former?.Sends) != (person.Zone, person.Sends) && (former?.Zone ?? person.Zone) is not null) MediaChanges++;
+        if ((former?.Zone, former?.Sends) != (person.Zone, person.Sends) && (former?.Zone ?? person.Zone) is not null)
+            MediaChanges++;
         Count(former, -1);
         _people[person.Name] = person;
         Count(person, +1);
@@ -65,15 +75,23 @@ internal sealed class ConferencePeople
 
     private void Count(Person? person, int by)
     {
-        if (person?.Standing == PersonStanding.Here) Here += by;
-        if (person?.Standing == PersonStanding.Waiting) Waiting += by;
-        if (person?.Zone is null) return;
-        if (person.NeedsServer) NeedingServer += by;
-        if (person.Server is { Life: not 0 and var life } && (_servers[life] = CountOn(life) + by) == 0) _servers.Remove(life);
+        if (person?.Standing == PersonStanding.Here)
+            Here += by;
+        if (person?.Standing == PersonStanding.Waiting)
+            Waiting += by;
+        if (person?.Zone is null)
+            return;
+        if (person.NeedsServer)
+            NeedingServer += by;
+        if (person.Server is { Life: not 0 and var life } && (_servers[life] = CountOn(life) + by) == 0)
+            _servers.Remove(life);
     }
 
     /// <summary>At most 2,100 are here or wait, so there is always one. Guests go first, and a host last.</summary>
-    private void ForgetOne() => Forget(
-        All.Where(person => person.Standing is not (PersonStanding.Here or PersonStanding.Waiting))
-            .MinBy(person => (person.IsHost, !person.IsGuest, person.Since))!.Name);
+    private void ForgetOne() =>
+        Forget(
+            All.Where(person => person.Standing is not (PersonStanding.Here or PersonStanding.Waiting))
+                .MinBy(person => (person.IsHost, !person.IsGuest, person.Since))!
+                .Name
+        );
 }

@@ -23,9 +23,11 @@ public sealed record ConferencePlan
 
     /// <summary>What is wrong with it, null for nothing.</summary>
     internal string? Fault() =>
-        PeopleMax is < 1 or > Conference.PeopleMax ? $"A conference is for 1 to {Conference.PeopleMax} people, not for {PeopleMax}."
+        PeopleMax is < 1 or > Conference.PeopleMax
+            ? $"A conference is for 1 to {Conference.PeopleMax} people, not for {PeopleMax}."
         : Expected < 0 || Expected > PeopleMax ? $"{Expected} people are expected, but 0 to {PeopleMax} may come."
         : (Media & ~MediaKinds.All) != 0 ? $"Media {(int)Media} is no combination of audio, camera and screen."
-        : Starts is { } starts && starts < DateTimeOffset.UnixEpoch ? $"It cannot start at {starts:O}; give a time after 1970."
+        : Starts is { } starts && starts < DateTimeOffset.UnixEpoch
+            ? $"It cannot start at {starts:O}; give a time after 1970."
         : null;
 }

@@ -17,7 +17,13 @@ internal static class ConferenceRegion
 
     /// <summary>Starts this node's region, or its proxy if the node lacks the role.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RegionPlan plan, RoomSettings settings, RoomOwnerSetup owners, IShardAllocationStrategy placement, ConferenceMedia? media) =>
+        ActorSystem system,
+        RegionPlan plan,
+        RoomSettings settings,
+        RoomOwnerSetup owners,
+        IShardAllocationStrategy placement,
+        ConferenceMedia? media
+    ) =>
         ShardRegions.StartAsync(
             system,
             plan,
@@ -25,5 +31,6 @@ internal static class ConferenceRegion
             HashCodeMessageExtractor.Create(Shards, message => (message as IEntityMessage)?.Key),
             settings.PassivateAfter,
             StopEntity.Instance,
-            placement);
+            placement
+        );
 }

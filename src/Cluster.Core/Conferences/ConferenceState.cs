@@ -12,8 +12,14 @@ namespace ActorCluster.Conferences;
 /// <param name="People">Whom it knows, the earliest first.</param>
 /// <param name="Media">Where its audio and video are.</param>
 internal sealed record ConferenceState(
-    string MadeBy, ConferencePlan Plan, bool IsStarted, bool IsLocked, bool HasEnded, IReadOnlyList<Person> People, MediaPlace Media)
-    : IPagedState
+    string MadeBy,
+    ConferencePlan Plan,
+    bool IsStarted,
+    bool IsLocked,
+    bool HasEnded,
+    IReadOnlyList<Person> People,
+    MediaPlace Media
+) : IPagedState
 {
     /// <summary>The rest of a frame is for the plan and for the reason of the placement, which names every node.</summary>
     private const int PageBytes = FrameBudget.Bytes - 30_000;
@@ -32,14 +38,21 @@ internal sealed record ConferenceState(
     /// <summary>The people of a page, by name, and the position of the next page.</summary>
     public static (List<Person> People, string Next) PageOf(IEnumerable<Person> people, string after)
     {
-        var rest = people.Where(person => string.CompareOrdinal(person.Name, after) > 0).OrderBy(person => person.Name, StringComparer.Ordinal).ToList();
+        var rest = people
+            .Where(person => string.CompareOrdinal(person.Name, after) > 0)
+            .OrderBy(person => person.Name, StringComparer.Ordinal)
+            .ToList();
         var bytes = 0;
         var page = rest.TakeWhile((person, i) => (bytes += SizeOf(person)) <= PageBytes || i == 0).ToList();
         return (page, page.Count < rest.Count ? page[^1].Name : "");
     }
 
     public IPagedState With(IPagedState nextPage) =>
-        this with { People = [.. People.Concat(((ConferenceState)nextPage).People).OrderBy(person => person.Since)], Next = nextPage.Next };
+        this with
+        {
+            People = [.. People.Concat(((ConferenceState)nextPage).People).OrderBy(person => person.Since)],
+            Next = nextPage.Next,
+        };
 
     public Person? Find(string user) => People.FirstOrDefault(person => person.Name == user);
 
@@ -47,7 +60,11 @@ internal sealed record ConferenceState(
     public MediaPlace? ServerOf(string user) => Media.For(Find(user));
 
     private static int SizeOf(Person person) =>
-        FrameBudget.OfText(person.Name.Length + (person.Zone?.Length ?? 0) + (person.Server is { } on ? on.Node.Length + on.Reason.Length : 0));
+        FrameBudget.OfText(
+            person.Name.Length
+                + (person.Zone?.Length ?? 0)
+                + (person.Server is { } on ? on.Node.Length + on.Reason.Length : 0)
+        );
 }
 
 internal static class ConferenceStandings

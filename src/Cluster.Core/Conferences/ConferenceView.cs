@@ -9,20 +9,31 @@ namespace ActorCluster.Conferences;
 /// <param name="Waiting">Names of those who wait to be let in, the earliest first.</param>
 /// <param name="Hosts">Names of its hosts, whether they are in it or not.</param>
 public sealed record ConferenceView(
-    long Seq, ConferencePlan Plan, bool IsLocked, bool HasEnded, IReadOnlyList<ConferencePerson> People, IReadOnlyList<string> Waiting, IReadOnlyList<string> Hosts)
+    long Seq,
+    ConferencePlan Plan,
+    bool IsLocked,
+    bool HasEnded,
+    IReadOnlyList<ConferencePerson> People,
+    IReadOnlyList<string> Waiting,
+    IReadOnlyList<string> Hosts
+)
 {
     /// <summary>Its hosts want audio and video to stay on the node where they are.</summary>
     public bool IsPinned { get; init; }
 
-    internal static ConferenceView Of(ConferenceState state, long seq) => new(
-        seq,
-        state.Plan,
-        state.IsLocked,
-        state.HasEnded,
-        [.. state.People.Where(p => p.Standing == PersonStanding.Here).Select(p => ConferencePerson.Of(p, state))],
-        [.. state.People.Where(p => p.Standing == PersonStanding.Waiting).Select(p => p.Name)],
-        [.. state.People.Where(p => p.IsHost).Select(p => p.Name)])
-    { IsPinned = state.IsPinned };
+    internal static ConferenceView Of(ConferenceState state, long seq) =>
+        new(
+            seq,
+            state.Plan,
+            state.IsLocked,
+            state.HasEnded,
+            [.. state.People.Where(p => p.Standing == PersonStanding.Here).Select(p => ConferencePerson.Of(p, state))],
+            [.. state.People.Where(p => p.Standing == PersonStanding.Waiting).Select(p => p.Name)],
+            [.. state.People.Where(p => p.IsHost).Select(p => p.Name)]
+        )
+        {
+            IsPinned = state.IsPinned,
+        };
 }
 
 /// <summary>A participant in a conference.</summary>
@@ -37,5 +48,8 @@ public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bo
     public bool IsInAudience { get; init; }
 
     internal static ConferencePerson Of(Person person, ConferenceState state) =>
-        new(person.Name, person.IsHost, person.IsMuted, person.HasHandUp, person.Sends) { IsInAudience = !Webinar.MaySend(state.Plan, person) };
+        new(person.Name, person.IsHost, person.IsMuted, person.HasHandUp, person.Sends)
+        {
+            IsInAudience = !Webinar.MaySend(state.Plan, person),
+        };
 }

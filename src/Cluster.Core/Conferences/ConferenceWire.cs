@@ -20,129 +20,212 @@ internal sealed class ConferenceWire : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ConferenceCommand.Schedule>(
-            4, "Schedule",
+            4,
+            "Schedule",
             schedule => new() { Plan = ToWire(schedule.Plan).ToByteString(), Off = schedule.MayReopen },
-            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))) { MayReopen = wire.Off });
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))) { MayReopen = wire.Off }
+        );
         codecs.Command<ConferenceCommand.Reschedule>(
-            21, "Reschedule",
+            21,
+            "Reschedule",
             moved => new() { Plan = ToWire(new ConferencePlan { Starts = moved.Starts }).ToByteString() },
             wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)).Starts),
-            Capability);
+            Capability
+        );
         codecs.Command<ConferenceCommand.Do>(
-            5, "Do",
+            5,
+            "Do",
             action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
-            wire => ReadCommand(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed)));
+            wire => ReadCommand(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+        );
         codecs.Event<ConferenceEvent.Scheduled>(
             "conference.scheduled.v1",
             scheduled => new() { Plan = ToWire(scheduled.Plan).ToByteString() },
-            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))));
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)))
+        );
         codecs.Event<ConferenceEvent.Waits>(
             "conference.waits.v1",
             waits => new() { Off = waits.IsGuest, Audience = waits.IsOfAudience },
-            wire => new(wire.User) { IsGuest = wire.Off, IsOfAudience = wire.Audience });
+            wire => new(wire.User) { IsGuest = wire.Off, IsOfAudience = wire.Audience }
+        );
         codecs.Event<ConferenceEvent.Did>(
             "conference.did.v1",
             did => new() { Deed = ToWire(did).ToByteString() },
-            wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed)));
+            wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+        );
         codecs.Event<ConferenceEvent.Placed>(
             "conference.placed.v1",
             placed => new() { Place = ToWire(placed.Media).ToByteString() },
-            wire => new(From(Wire.Place.Parser.ParseFrom(wire.Place))));
+            wire => new(From(Wire.Place.Parser.ParseFrom(wire.Place)))
+        );
         codecs.Event<ConferenceEvent.Assigned>(
             "conference.assigned.v1",
-            to => new() { Place = ToWire(to.Server).ToByteString(), Title = to.Zone, Off = to.IsMove, Audience = to.IsOfAudience },
-            wire => new(wire.User, wire.Title, From(Wire.Place.Parser.ParseFrom(wire.Place))) { IsMove = wire.Off, IsOfAudience = wire.Audience });
-        codecs.State(RoomWire.UnnamedState, state => ToWire(state).ToByteString(), bytes => From(Wire.State.Parser.ParseFrom(bytes)));
+            to =>
+                new()
+                {
+                    Place = ToWire(to.Server).ToByteString(),
+                    Title = to.Zone,
+                    Off = to.IsMove,
+                    Audience = to.IsOfAudience,
+                },
+            wire =>
+                new(wire.User, wire.Title, From(Wire.Place.Parser.ParseFrom(wire.Place)))
+                {
+                    IsMove = wire.Off,
+                    IsOfAudience = wire.Audience,
+                }
+        );
+        codecs.State(
+            RoomWire.UnnamedState,
+            state => ToWire(state).ToByteString(),
+            bytes => From(Wire.State.Parser.ParseFrom(bytes))
+        );
     }
 
-    private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed deed) => new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
+    private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed deed) =>
+        new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends);
 
     private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed deed) =>
-        new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends) { IsListed = deed.HasIsListed ? deed.IsListed : null };
+        new(user, ActOf(deed), deed.Whom, (MediaKinds)deed.Sends)
+        {
+            IsListed = deed.HasIsListed ? deed.IsListed : null,
+        };
 
     private static Wire.Deed ToWire(ConferenceEvent.Did did)
     {
         var wire = ToWire(did.Act, did.Whom, did.Sends);
-        if (did.IsListed is { } isListed) wire.IsListed = isListed;
+        if (did.IsListed is { } isListed)
+            wire.IsListed = isListed;
         return wire;
     }
 
     private static Wire.Plan ToWire(ConferencePlan plan)
     {
-        var wire = new Wire.Plan { Expected = plan.Expected, Media = (int)plan.Media, HasLobby = plan.HasLobby, PeopleMax = plan.PeopleMax };
+        var wire = new Wire.Plan
+        {
+            Expected = plan.Expected,
+            Media = (int)plan.Media,
+            HasLobby = plan.HasLobby,
+            PeopleMax = plan.PeopleMax,
+        };
         wire.IsWebinar = plan.IsWebinar;
-        if (plan.Starts is { } starts) wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
+        if (plan.Starts is { } starts)
+            wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
         return wire;
     }
 
-    private static ConferencePlan From(Wire.Plan wire) => new()
-    {
-        Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
-        Expected = wire.Expected,
-        Media = (MediaKinds)wire.Media,
-        HasLobby = wire.HasLobby,
-        PeopleMax = wire.PeopleMax,
-        IsWebinar = wire.IsWebinar,
-    };
+    private static ConferencePlan From(Wire.Plan wire) =>
+        new()
+        {
+            Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
+            Expected = wire.Expected,
+            Media = (MediaKinds)wire.Media,
+            HasLobby = wire.HasLobby,
+            PeopleMax = wire.PeopleMax,
+            IsWebinar = wire.IsWebinar,
+        };
 
-    private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) => new() { Act = (int)act, Whom = whom, Sends = (int)sends };
+    private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) =>
+        new()
+        {
+            Act = (int)act,
+            Whom = whom,
+            Sends = (int)sends,
+        };
 
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     private static ConferenceAct ActOf(Wire.Deed deed) =>
-        Enum.IsDefined((ConferenceAct)deed.Act) ? (ConferenceAct)deed.Act : throw new InvalidDataException($"A conference knows no act {deed.Act}; update this node.");
+        Enum.IsDefined((ConferenceAct)deed.Act)
+            ? (ConferenceAct)deed.Act
+            : throw new InvalidDataException($"A conference knows no act {deed.Act}; update this node.");
 
     private static Wire.Place ToWire(MediaPlace media) =>
-        new() { Node = media.Node, Life = media.Life, Reason = media.Reason, HasRelays = media.HasRelays };
+        new()
+        {
+            Node = media.Node,
+            Life = media.Life,
+            Reason = media.Reason,
+            HasRelays = media.HasRelays,
+        };
 
-    private static MediaPlace From(Wire.Place? wire) => wire is null or { Life: 0, Reason: "" }
-        ? MediaPlace.None
-        : new MediaPlace(wire.Node, wire.Life, wire.Reason) { HasRelays = wire.HasRelays };
+    private static MediaPlace From(Wire.Place? wire) =>
+        wire is null or { Life: 0, Reason: "" }
+            ? MediaPlace.None
+            : new MediaPlace(wire.Node, wire.Life, wire.Reason) { HasRelays = wire.HasRelays };
 
     private static Wire.State ToWire(ConferenceState state)
     {
-        var wire = new Wire.State { MadeBy = state.MadeBy, Plan = ToWire(state.Plan), IsStarted = state.IsStarted, IsLocked = state.IsLocked, HasEnded = state.HasEnded, Media = ToWire(state.Media), IsPinned = state.IsPinned };
+        var wire = new Wire.State
+        {
+            MadeBy = state.MadeBy,
+            Plan = ToWire(state.Plan),
+            IsStarted = state.IsStarted,
+            IsLocked = state.IsLocked,
+            HasEnded = state.HasEnded,
+            Media = ToWire(state.Media),
+            IsPinned = state.IsPinned,
+        };
         wire.MeetingFrom = state.MeetingFrom;
         wire.LinkGeneration = state.LinkGeneration;
         wire.Next = state.Next;
         foreach (var person in state.People)
         {
-            wire.People.Add(new Wire.State.Types.Person
-            {
-                Name = person.Name,
-                Standing = (int)person.Standing,
-                Since = person.Since,
-                IsHost = person.IsHost,
-                IsMuted = person.IsMuted,
-                HasHandUp = person.HasHandUp,
-                Sends = (int)person.Sends,
-                IsAttended = person.IsAttended,
-                ReadsFrom = person.ReadsFrom,
-                Device = person.Device,
-                IsAdmin = person.IsAdmin,
-                ComesMuted = person.ComesMuted,
-                ReadsAfterEnd = person.ReadsAfterEnd,
-                IsGuest = person.IsGuest,
-                IsInvited = person.IsInvited,
-                IsOnStage = person.IsOnStage,
-                Server = person.Server is { } server ? ToWire(server) : null,
-            });
-            if (person.Zone is { } zone) wire.People[^1].Zone = zone;
+            wire.People.Add(
+                new Wire.State.Types.Person
+                {
+                    Name = person.Name,
+                    Standing = (int)person.Standing,
+                    Since = person.Since,
+                    IsHost = person.IsHost,
+                    IsMuted = person.IsMuted,
+                    HasHandUp = person.HasHandUp,
+                    Sends = (int)person.Sends,
+                    IsAttended = person.IsAttended,
+                    ReadsFrom = person.ReadsFrom,
+                    Device = person.Device,
+                    IsAdmin = person.IsAdmin,
+                    ComesMuted = person.ComesMuted,
+                    ReadsAfterEnd = person.ReadsAfterEnd,
+                    IsGuest = person.IsGuest,
+                    IsInvited = person.IsInvited,
+                    IsOnStage = person.IsOnStage,
+                    Server = person.Server is { } server ? ToWire(server) : null,
+                }
+            );
+            if (person.Zone is { } zone)
+                wire.People[^1].Zone = zone;
         }
         return wire;
     }
 
-    private static ConferenceState From(Wire.State wire) => new(
-        wire.MadeBy,
-        From(wire.Plan),
-        wire.IsStarted,
-        wire.IsLocked,
-        wire.HasEnded,
-        [.. wire.People.Select(From)],
-        From(wire.Media))
-    { IsPinned = wire.IsPinned, MeetingFrom = wire.MeetingFrom, LinkGeneration = wire.LinkGeneration, Next = wire.Next };
+    private static ConferenceState From(Wire.State wire) =>
+        new(
+            wire.MadeBy,
+            From(wire.Plan),
+            wire.IsStarted,
+            wire.IsLocked,
+            wire.HasEnded,
+            [.. wire.People.Select(From)],
+            From(wire.Media)
+        )
+        {
+            IsPinned = wire.IsPinned,
+            MeetingFrom = wire.MeetingFrom,
+            LinkGeneration = wire.LinkGeneration,
+            Next = wire.Next,
+        };
 
     private static Person From(Wire.State.Types.Person wire) =>
-        new(wire.Name, (PersonStanding)wire.Standing, wire.Since, wire.IsHost, wire.IsMuted, wire.HasHandUp, (MediaKinds)wire.Sends, wire.IsAttended)
+        new(
+            wire.Name,
+            (PersonStanding)wire.Standing,
+            wire.Since,
+            wire.IsHost,
+            wire.IsMuted,
+            wire.HasHandUp,
+            (MediaKinds)wire.Sends,
+            wire.IsAttended
+        )
         {
             ReadsFrom = wire.ReadsFrom,
             Device = wire.Device,

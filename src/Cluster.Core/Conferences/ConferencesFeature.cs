@@ -22,7 +22,10 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
     : RoomKindFeature(node, rooms, ConferenceRegion.TypeName)
 {
     public static readonly IReadOnlyList<Migration> Tables =
-        [new("placement", 1, store => PlacementSchema.Statements(store)), new("placement", 2, store => PlacementSchema.ForRelays(store))];
+    [
+        new("placement", 1, store => PlacementSchema.Statements(store)),
+        new("placement", 2, store => PlacementSchema.ForRelays(store)),
+    ];
 
     private volatile MediaKeeper? _media;
 
@@ -36,8 +39,11 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (Plan is not null && context.Services.GetService<IMediaServer>() is { } server and not JanusMediaServer { IsOn: false }
-            && context.Services.GetService<IMediaRooms>() is { } places)
+        if (
+            Plan is not null
+            && context.Services.GetService<IMediaServer>() is { } server and not JanusMediaServer { IsOn: false }
+            && context.Services.GetService<IMediaRooms>() is { } places
+        )
         {
             ServeMedia(context, membership, server, places);
         }
@@ -50,21 +56,40 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
     {
         // There is none in an application without AddClusterServices.
-        var media = context.Services.GetService<IMediaRooms>() is { } places ? new ConferenceMedia(places, life => Node.AddressOf(life) is not null) : null;
-        return ConferenceRegion.StartAsync(context.System, plan, Rooms.Settings, Rooms.Owners, ShardRegions.NewPlacement(Node), media);
+        var media = context.Services.GetService<IMediaRooms>() is { } places
+            ? new ConferenceMedia(places, life => Node.AddressOf(life) is not null)
+            : null;
+        return ConferenceRegion.StartAsync(
+            context.System,
+            plan,
+            Rooms.Settings,
+            Rooms.Owners,
+            ShardRegions.NewPlacement(Node),
+            media
+        );
     }
 
     private void ServeMedia(NodeContext context, MembershipAgent membership, IMediaServer server, IMediaRooms places)
     {
         var log = context.Services.GetRequiredService<ILogger<MediaKeeper>>();
         var peers = new RelayPeers(Node, membership.Self.Id, tell, log);
-        var keeper = _media = new MediaKeeper(server, places, Rooms.Host, tell, peers, () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy, log);
+        var keeper = _media = new MediaKeeper(
+            server,
+            places,
+            Rooms.Host,
+            tell,
+            peers,
+            () => membership.Snapshot.Find(membership.Self.Id)?.FreeBy,
+            log
+        );
         MediaMetrics.Show(Node.Meters, keeper, server);
         context.System.ActorOf(Props.Create(() => new MediaKeeperActor(keeper)), MediaKeeperActor.Name);
-        CoordinatedShutdown.Get(context.System).AddTask(CoordinatedShutdown.PhaseServiceStop, "actorcluster-media-stop", async () =>
-        {
-            await keeper.DisposeAsync().ConfigureAwait(false);
-            return Akka.Done.Instance;
-        });
+        CoordinatedShutdown
+            .Get(context.System)
+            .AddTask(CoordinatedShutdown.PhaseServiceStop, "actorcluster-media-stop", async () =>
+            {
+                await keeper.DisposeAsync().ConfigureAwait(false);
+                return Akka.Done.Instance;
+            });
     }
 }

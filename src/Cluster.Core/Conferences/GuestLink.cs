@@ -23,12 +23,20 @@ internal sealed class GuestLinks(Func<ImmutableArray<string>> secrets, TimeProvi
 
     public DateTimeOffset Now => time.GetUtcNow();
 
-    public string Seal(GuestLink link) => _links.Seal(Encoding.UTF8.GetBytes(
-        string.Create(CultureInfo.InvariantCulture, $"{link.Expires.ToUnixTimeMilliseconds()}\n{link.Generation}\n{link.Conference}")));
+    public string Seal(GuestLink link) =>
+        _links.Seal(
+            Encoding.UTF8.GetBytes(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{link.Expires.ToUnixTimeMilliseconds()}\n{link.Generation}\n{link.Conference}"
+                )
+            )
+        );
 
     /// <summary>Null if this cluster has not made it. It may have expired.</summary>
     public GuestLink? Open(string token) =>
-        _links.Open(token) is { } said && Encoding.UTF8.GetString(said).Split('\n') is [var expires, var generation, var conference]
+        _links.Open(token) is { } said
+        && Encoding.UTF8.GetString(said).Split('\n') is [var expires, var generation, var conference]
             ? new(conference, Number(generation), DateTimeOffset.FromUnixTimeMilliseconds(Number(expires)))
             : null;
 

@@ -14,7 +14,12 @@ public interface IConferences
     /// <returns>The meeting's first sequence number; rejected if the name is in use.</returns>
     /// <exception cref="ChatRoomException">No reply arrived.</exception>
     /// <exception cref="ArgumentException">A name or the plan is invalid.</exception>
-    Task<RoomReply> ScheduleAsync(string conference, string host, ConferencePlan? plan = null, CancellationToken cancel = default);
+    Task<RoomReply> ScheduleAsync(
+        string conference,
+        string host,
+        ConferencePlan? plan = null,
+        CancellationToken cancel = default
+    );
 
     /// <summary>
     /// Adds the user to the conference until they leave. A conference that does not exist is created, with the user as its host.
@@ -34,7 +39,13 @@ public interface IConferences
     /// <summary>Sends a message to the conference's chat, which only its participants can read.</summary>
     /// <inheritdoc cref="IChatRooms.SayAsync" path="/param" />
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
-    Task<RoomReply> SayAsync(string conference, string user, string text, Guid? once = null, CancellationToken cancel = default);
+    Task<RoomReply> SayAsync(
+        string conference,
+        string user,
+        string text,
+        Guid? once = null,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Performs an action on behalf of the user.</summary>
     /// <param name="conference">The conference.</param>
@@ -45,7 +56,14 @@ public interface IConferences
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The action's sequence number, or 0 if nothing changed; rejected if the user is not allowed to perform it.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
-    Task<RoomReply> DoAsync(string conference, string user, ConferenceAct act, string? whom = null, MediaKinds sends = MediaKinds.None, CancellationToken cancel = default);
+    Task<RoomReply> DoAsync(
+        string conference,
+        string user,
+        ConferenceAct act,
+        string? whom = null,
+        MediaKinds sends = MediaKinds.None,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Returns the current state of a conference, or null if it does not exist.</summary>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
@@ -59,23 +77,40 @@ public interface IConferences
     /// <param name="after">The sequence number after which to continue; 0 streams all events, and null starts now.</param>
     /// <param name="cancel">Ends the stream, as leaving the loop does.</param>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
-    IAsyncEnumerable<ConferenceEntry> ListenAsync(string conference, long? after = null, CancellationToken cancel = default);
+    IAsyncEnumerable<ConferenceEntry> ListenAsync(
+        string conference,
+        long? after = null,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Sends a message with a type and data to the conference's chat. It cannot have files.</summary>
     /// <inheritdoc cref="SayAsync" path="/*[not(self::summary)]" />
-    Task<RoomReply> SendAsync(string conference, string user, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    Task<RoomReply> SendAsync(
+        string conference,
+        string user,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
     /// <summary>Posts a message of the server, which has no user, to the conference's chat.</summary>
     /// <returns>The message's sequence number; rejected if the conference does not exist or has ended.</returns>
-    Task<RoomReply> PostSystemMessageAsync(string conference, ChatMessage message, Guid? once = null, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    Task<RoomReply> PostSystemMessageAsync(
+        string conference,
+        ChatMessage message,
+        Guid? once = null,
+        CancellationToken cancel = default
+    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
     /// <summary>Moves the start of a conference, on behalf of a host; null opens it at once.</summary>
     /// <returns>The sequence number of the change, or 0 if nothing changed.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
-    Task<RoomReply> RescheduleAsync(string conference, string host, DateTimeOffset? starts, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    Task<RoomReply> RescheduleAsync(
+        string conference,
+        string host,
+        DateTimeOffset? starts,
+        CancellationToken cancel = default
+    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
     /// <summary>Makes a link by which people without an account can come to the lobby, if the gateway allows guests.</summary>
     /// <param name="conference">The conference.</param>
@@ -84,8 +119,12 @@ public interface IConferences
     /// <param name="cancel">Stops the wait.</param>
     /// <returns>The link's token. Anybody who has it can use it, until it expires or <see cref="ConferenceAct.RevokeLinks"/>.</returns>
     /// <exception cref="ChatRoomException">The user is no host, the expiry is out of range, or no reply arrived.</exception>
-    Task<string> CreateGuestLinkAsync(string conference, string host, DateTimeOffset? expires = null, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    Task<string> CreateGuestLinkAsync(
+        string conference,
+        string host,
+        DateTimeOffset? expires = null,
+        CancellationToken cancel = default
+    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
     /// <summary>Deletes a message of its chat, also after the end. Users can delete their own messages, and hosts any.</summary>
     /// <returns>The sequence number of the change; rejected if there is no such message or the user may not.</returns>

@@ -80,12 +80,16 @@ internal sealed class KeptRoom
         await Opened.ConfigureAwait(false);
         return await _conference.ReachAsync(Math.Max(call.Head, call.Joined), CatchUpWithin).ConfigureAwait(false)
             ? await _connections.CallAsync(call).ConfigureAwait(false)
-            : throw new MediaException(MediaFailure.Unavailable, $"The media server's node lags behind conference {_name}. Ask again.");
+            : throw new MediaException(
+                MediaFailure.Unavailable,
+                $"The media server's node lags behind conference {_name}. Ask again."
+            );
     }
 
     /// <inheritdoc cref="RelayLeases.RenewAsync" />
     public Task<RelayReply> CallAsync(RelayCall call) =>
-        _leases?.RenewAsync(call) ?? throw new MediaException(MediaFailure.Refused, "That node's media server has no relays.");
+        _leases?.RenewAsync(call)
+        ?? throw new MediaException(MediaFailure.Refused, "That node's media server has no relays.");
 
     /// <summary>The server is gone, and the room with it.</summary>
     public void Lose() => _lost.Cancel();
@@ -97,19 +101,35 @@ internal sealed class KeptRoom
         {
             var key = ConferenceKey.Of(_name);
             var standing = await _calls.MembershipAsync(key, "", withState: true, _lost.Token).ConfigureAwait(false);
-            if (standing.Conference is { } state) _conference.Restore(state, standing.Head);
+            if (standing.Conference is { } state)
+                _conference.Restore(state, standing.Head);
             if (!IsUsed())
-                throw new MediaException(MediaFailure.NotThere, standing.Conference?.Media.Node is { Length: > 0 } node ? $"Conference {_name} is hosted on {node}. Reconnect its media there." : $"Conference {_name} has no media node yet. Try again.");
-            await _server.OpenRoomAsync(_name, new MediaRoomOptions { SendersMax = SendersMax }, Hear, _lost.Token).ConfigureAwait(false);
+                throw new MediaException(
+                    MediaFailure.NotThere,
+                    standing.Conference?.Media.Node is { Length: > 0 } node
+                        ? $"Conference {_name} is hosted on {node}. Reconnect its media there."
+                        : $"Conference {_name} has no media node yet. Try again."
+                );
+            await _server
+                .OpenRoomAsync(_name, new MediaRoomOptions { SendersMax = SendersMax }, Hear, _lost.Token)
+                .ConfigureAwait(false);
             _opened.SetResult();
-            if (_leases is not null) _ = ExpireLeasesAsync(_leases);
+            if (_leases is not null)
+                _ = ExpireLeasesAsync(_leases);
             await FollowAsync(key, standing.Head).ConfigureAwait(false);
             while (!await MediaAttempt.TryAsync(() => _server.EndRoomAsync(_name)).ConfigureAwait(false))
                 await Task.Delay(EndAgainAfter, _lost.Token).ConfigureAwait(false);
         }
         catch (Exception cause)
         {
-            _opened.TrySetException(cause as MediaException ?? new MediaException(MediaFailure.Unavailable, $"The media room of conference {_name} could not be opened: {cause.Message}", cause));
+            _opened.TrySetException(
+                cause as MediaException
+                    ?? new MediaException(
+                        MediaFailure.Unavailable,
+                        $"The media room of conference {_name} could not be opened: {cause.Message}",
+                        cause
+                    )
+            );
             _ = _opened.Task.Exception; // Whoever asks is told; nobody may be asking.
         }
         finally
@@ -131,10 +151,16 @@ internal sealed class KeptRoom
             await foreach (var item in _calls.FollowAsync(key, after, stop.Token).ConfigureAwait(false))
             {
                 _conference.Apply(item);
-                if (item.Event is ConferenceEvent.Did { Act: ConferenceAct.End } or ConferenceEvent.Placed { Media.Life: 0 }) return;
+                if (
+                    item.Event
+                    is ConferenceEvent.Did { Act: ConferenceAct.End }
+                        or ConferenceEvent.Placed { Media.Life: 0 }
+                )
+                    return;
                 await TakeAsync(item.Event).ConfigureAwait(false);
                 Volatile.Write(ref isElsewhere, !IsUsed()); // It may come back while people leave.
-                if (isElsewhere && leaving.IsCompleted) leaving = LeaveAsync();
+                if (isElsewhere && leaving.IsCompleted)
+                    leaving = LeaveAsync();
             }
         }
         catch (OperationCanceledException) when (!IsLost)
@@ -151,10 +177,15 @@ internal sealed class KeptRoom
         async Task LeaveAsync()
         {
             _moved.TrySetResult();
-            for (var since = Stopwatch.GetTimestamp(); Volatile.Read(ref isElsewhere); await Task.Delay(LookEvery).ConfigureAwait(false))
+            for (
+                var since = Stopwatch.GetTimestamp();
+                Volatile.Read(ref isElsewhere);
+                await Task.Delay(LookEvery).ConfigureAwait(false)
+            )
             {
                 var isWatched = _connections.HasReceivers || _leases?.HasReceivers == true;
-                if (isWatched && Stopwatch.GetElapsedTime(since) < LeftBehindFor) continue;
+                if (isWatched && Stopwatch.GetElapsedTime(since) < LeftBehindFor)
+                    continue;
                 await stop.CancelAsync().ConfigureAwait(false);
                 return;
             }
@@ -163,14 +194,22 @@ internal sealed class KeptRoom
 
     private Task TakeAsync(RoomEvent happened)
     {
-        if (happened is ConferenceEvent.Assigned(var moved, _, var to) && to.Life != _life && _connections.Serves(moved)) _ = RemoveLaterAsync(moved);
+        if (
+            happened is ConferenceEvent.Assigned(var moved, _, var to)
+            && to.Life != _life
+            && _connections.Serves(moved)
+        )
+            _ = RemoveLaterAsync(moved);
         return happened switch
         {
             LeftEvent left => _connections.RemoveAsync(left.User),
             ConferenceEvent.Did { Act: ConferenceAct.Remove } did => _connections.RemoveAsync(did.Whom),
-            ConferenceEvent.Did { Act: ConferenceAct.Mute or ConferenceAct.Unmute } did =>
-                _connections.MuteAsync(did.Whom, isMuted: did.Act == ConferenceAct.Mute),
-            ConferenceEvent.Did { Act: ConferenceAct.Unstage or ConferenceAct.Unhost } did => _connections.StopUnlessOnStageAsync(did.Whom),
+            ConferenceEvent.Did { Act: ConferenceAct.Mute or ConferenceAct.Unmute } did => _connections.MuteAsync(
+                did.Whom,
+                isMuted: did.Act == ConferenceAct.Mute
+            ),
+            ConferenceEvent.Did { Act: ConferenceAct.Unstage or ConferenceAct.Unhost } did =>
+                _connections.StopUnlessOnStageAsync(did.Whom),
             _ => Task.CompletedTask,
         };
     }
@@ -179,20 +218,25 @@ internal sealed class KeptRoom
     private async Task RemoveLaterAsync(string person)
     {
         await Task.Delay(LeftBehindFor).ConfigureAwait(false);
-        if (Ended.IsCompleted || _conference.Read(conference => conference.ServerOf(person)?.Life == _life)) return;
+        if (Ended.IsCompleted || _conference.Read(conference => conference.ServerOf(person)?.Life == _life))
+            return;
         await _connections.RemoveAsync(person).ConfigureAwait(false);
     }
 
     private async Task ExpireLeasesAsync(RelayLeases leases)
     {
         using var timer = new PeriodicTimer(RelayLink.RenewEvery);
-        while (await timer.WaitForNextTickAsync().ConfigureAwait(false) && !Ended.IsCompleted) await leases.ExpireAsync().ConfigureAwait(false);
+        while (await timer.WaitForNextTickAsync().ConfigureAwait(false) && !Ended.IsCompleted)
+            await leases.ExpireAsync().ConfigureAwait(false);
     }
 
     private void Hear(MediaEvent happened)
     {
-        if (happened is MediaRoomLost) Lose();
-        else if (happened is MediaDropped { Way: MediaWay.Receiving } dropped) _connections.StopReceiving(dropped.Person);
-        else if (happened is MediaKeyFrameWanted wanted) _demand?.AskForKeyFrame(wanted.Origin, wanted.Source);
+        if (happened is MediaRoomLost)
+            Lose();
+        else if (happened is MediaDropped { Way: MediaWay.Receiving } dropped)
+            _connections.StopReceiving(dropped.Person);
+        else if (happened is MediaKeyFrameWanted wanted)
+            _demand?.AskForKeyFrame(wanted.Origin, wanted.Source);
     }
 }

@@ -12,14 +12,29 @@ internal static class MediaCallWire
         WireType.Of<MediaCall, Wire.MediaCall>("media.call.v1", Wire.MediaCall.Parser, ToWire, From),
         WireType.Of<MediaReply, Wire.MediaReply>("media.reply.v1", Wire.MediaReply.Parser, ToWire, From),
         WireType.Of<MediaLeaves, Wire.MediaLeaves>(
-            "media.leaves.v1", Wire.MediaLeaves.Parser, l => new Wire.MediaLeaves { Room = l.Key, Life = l.Life, IsLost = l.IsLost, To = l.To },
-            l => new MediaLeaves(l.Room, l.Life, l.IsLost) { To = l.To }),
+            "media.leaves.v1",
+            Wire.MediaLeaves.Parser,
+            l => new Wire.MediaLeaves
+            {
+                Room = l.Key,
+                Life = l.Life,
+                IsLost = l.IsLost,
+                To = l.To,
+            },
+            l => new MediaLeaves(l.Room, l.Life, l.IsLost) { To = l.To }
+        ),
         .. RelayWire.Types,
     ];
 
     private static Wire.MediaCall ToWire(MediaCall call)
     {
-        var wire = new Wire.MediaCall { Conference = call.Conference, Person = call.Person, Joined = call.Joined, Head = call.Head };
+        var wire = new Wire.MediaCall
+        {
+            Conference = call.Conference,
+            Person = call.Person,
+            Joined = call.Joined,
+            Head = call.Head,
+        };
         switch (call.Request)
         {
             case MediaRequest.Publish publish:
@@ -45,35 +60,62 @@ internal static class MediaCallWire
         return wire;
     }
 
-    private static MediaCall From(Wire.MediaCall wire) => new(wire.Conference, wire.Person, wire.Joined, wire.Kind switch
-    {
-        Wire.MediaCall.Types.Kind.Publish => new MediaRequest.Publish(wire.Sdp, [.. wire.Kinds.Select(kind => (MediaKind)kind)]),
-        Wire.MediaCall.Types.Kind.Subscribe => new MediaRequest.Subscribe([.. wire.Streams.Select(From)]) { Small = [.. wire.Small] },
-        Wire.MediaCall.Types.Kind.Answer => new MediaRequest.Answer(wire.Sdp),
-        Wire.MediaCall.Types.Kind.Candidates => new MediaRequest.Candidates((MediaWay)wire.Way, [.. wire.Candidates]),
-        Wire.MediaCall.Types.Kind.Stop => new MediaRequest.Stop(),
-        _ => throw new InvalidDataException($"A media server knows no request {wire.Kind}; update this node."),
-    })
-    { Head = wire.Head };
+    private static MediaCall From(Wire.MediaCall wire) =>
+        new(
+            wire.Conference,
+            wire.Person,
+            wire.Joined,
+            wire.Kind switch
+            {
+                Wire.MediaCall.Types.Kind.Publish => new MediaRequest.Publish(
+                    wire.Sdp,
+                    [.. wire.Kinds.Select(kind => (MediaKind)kind)]
+                ),
+                Wire.MediaCall.Types.Kind.Subscribe => new MediaRequest.Subscribe([.. wire.Streams.Select(From)])
+                {
+                    Small = [.. wire.Small],
+                },
+                Wire.MediaCall.Types.Kind.Answer => new MediaRequest.Answer(wire.Sdp),
+                Wire.MediaCall.Types.Kind.Candidates => new MediaRequest.Candidates(
+                    (MediaWay)wire.Way,
+                    [.. wire.Candidates]
+                ),
+                Wire.MediaCall.Types.Kind.Stop => new MediaRequest.Stop(),
+                _ => throw new InvalidDataException($"A media server knows no request {wire.Kind}; update this node."),
+            }
+        )
+        {
+            Head = wire.Head,
+        };
 
-    private static Wire.MediaReply ToWire(MediaReply reply) => new()
-    {
-        Sdp = reply.Sdp ?? "",
-        IsNew = reply.IsNew,
-        Sections = { reply.Sections.Select(s => new Wire.MediaReply.Types.Section { Mid = s.Mid, Stream = ToWire(s.Stream) }) },
-        Failure = reply.Failure is { } failure ? (int)failure + 1 : 0,
-        Text = reply.Text,
-    };
+    private static Wire.MediaReply ToWire(MediaReply reply) =>
+        new()
+        {
+            Sdp = reply.Sdp ?? "",
+            IsNew = reply.IsNew,
+            Sections =
+            {
+                reply.Sections.Select(s => new Wire.MediaReply.Types.Section
+                {
+                    Mid = s.Mid,
+                    Stream = ToWire(s.Stream),
+                }),
+            },
+            Failure = reply.Failure is { } failure ? (int)failure + 1 : 0,
+            Text = reply.Text,
+        };
 
-    private static MediaReply From(Wire.MediaReply wire) => new(wire.Sdp.Length > 0 ? wire.Sdp : null)
-    {
-        IsNew = wire.IsNew,
-        Sections = [.. wire.Sections.Select(s => new MediaSection(s.Mid, From(s.Stream)))],
-        Failure = wire.Failure > 0 ? (MediaFailure)(wire.Failure - 1) : null,
-        Text = wire.Text,
-    };
+    private static MediaReply From(Wire.MediaReply wire) =>
+        new(wire.Sdp.Length > 0 ? wire.Sdp : null)
+        {
+            IsNew = wire.IsNew,
+            Sections = [.. wire.Sections.Select(s => new MediaSection(s.Mid, From(s.Stream)))],
+            Failure = wire.Failure > 0 ? (MediaFailure)(wire.Failure - 1) : null,
+            Text = wire.Text,
+        };
 
-    public static Wire.MediaStream ToWire(MediaStream stream) => new() { Person = stream.Person, Kind = (int)stream.Kind };
+    public static Wire.MediaStream ToWire(MediaStream stream) =>
+        new() { Person = stream.Person, Kind = (int)stream.Kind };
 
     public static MediaStream From(Wire.MediaStream wire) => new(wire.Person, (MediaKind)wire.Kind);
 }

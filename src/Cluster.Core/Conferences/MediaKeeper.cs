@@ -46,10 +46,24 @@ internal sealed class MediaKeeper : IAsyncDisposable
     /// <param name="emptyBy">When this node should carry none any more; null: it does not drain.</param>
     /// <param name="log">For the operator.</param>
     public MediaKeeper(
-        IMediaServer server, IMediaRooms places, IRoomHost host, Action<IEntityMessage> tell, IRelayPeers peers,
-        Func<DateTimeOffset?> emptyBy, ILogger log)
+        IMediaServer server,
+        IMediaRooms places,
+        IRoomHost host,
+        Action<IEntityMessage> tell,
+        IRelayPeers peers,
+        Func<DateTimeOffset?> emptyBy,
+        ILogger log
+    )
     {
-        (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (server, places, tell, peers.Self, emptyBy, log, new RoomCalls(host));
+        (_server, _places, _tell, _life, _emptyBy, _log, _calls) = (
+            server,
+            places,
+            tell,
+            peers.Self,
+            emptyBy,
+            log,
+            new RoomCalls(host)
+        );
         _peers = peers;
         _host = host;
         _reporting = Task.Run(ReportAsync);
@@ -89,15 +103,18 @@ internal sealed class MediaKeeper : IAsyncDisposable
     public async Task LeaveAsync()
     {
         _isLeaving = true;
-        await Task.WhenAny(Task.WhenAll(_rooms.Values.Select(room => room.Moved)), Task.Delay(MovedWithin)).ConfigureAwait(false);
-        await Task.WhenAll(_rooms.Values.Where(room => room.Moved.IsCompleted).Select(room => room.Ended)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(_rooms.Values.Select(room => room.Moved)), Task.Delay(MovedWithin))
+            .ConfigureAwait(false);
+        await Task.WhenAll(_rooms.Values.Where(room => room.Moved.IsCompleted).Select(room => room.Ended))
+            .ConfigureAwait(false);
     }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
         await _reporting.ConfigureAwait(false);
-        foreach (var (_, room) in _rooms) room.Lose();
+        foreach (var (_, room) in _rooms)
+            room.Lose();
         _calls.Dispose();
         _stop.Dispose();
     }
@@ -106,7 +123,8 @@ internal sealed class MediaKeeper : IAsyncDisposable
     {
         lock (_rooms)
         {
-            if (_rooms.TryGetValue(conference, out var known)) return known;
+            if (_rooms.TryGetValue(conference, out var known))
+                return known;
             var room = _rooms[conference] = new KeptRoom(conference, _server, _calls, _peers);
             _ = ForgetAsync(conference, room);
             return room;
@@ -117,7 +135,8 @@ internal sealed class MediaKeeper : IAsyncDisposable
     {
         await room.Ended.ConfigureAwait(false);
         _rooms.TryRemove(KeyValuePair.Create(conference, room));
-        if (!room.IsLost || _stop.IsCancellationRequested) return;
+        if (!room.IsLost || _stop.IsCancellationRequested)
+            return;
         if (_server.Status.IsHealthy)
         {
             _tell(new MediaLeaves(ConferenceKey.Of(conference), _life, IsLost: true)); // This room alone.
@@ -136,14 +155,26 @@ internal sealed class MediaKeeper : IAsyncDisposable
             try
             {
                 var emptyBy = _emptyBy();
-                var state = !_server.Status.IsHealthy || Stopwatch.GetElapsedTime(Volatile.Read(ref _crashedAt)) < AvoidedFor ? MediaServerState.None : _isLeaving || emptyBy is not null ? MediaServerState.Drains : MediaServerState.Serves;
+                var state =
+                    !_server.Status.IsHealthy || Stopwatch.GetElapsedTime(Volatile.Read(ref _crashedAt)) < AvoidedFor
+                        ? MediaServerState.None
+                    : _isLeaving || emptyBy is not null ? MediaServerState.Drains
+                    : MediaServerState.Serves;
                 var hasTime = !_isLeaving && state != MediaServerState.None && !(emptyBy <= DateTimeOffset.UtcNow);
-                var hasRelays = _server is IRelayServer { HasRelays: true } && _host.MemberWithout(ConferenceWire.Stages) is null;
+                var hasRelays =
+                    _server is IRelayServer { HasRelays: true } && _host.MemberWithout(ConferenceWire.Stages) is null;
                 if ((state, hasTime, hasRelays) != said || Stopwatch.GetElapsedTime(at) >= ReportEvery)
                 {
-                    var uses = _rooms.Where(r => r.Value.Opened.IsCompletedSuccessfully).ToDictionary(r => r.Key, r => r.Value.Use, StringComparer.Ordinal);
-                    var staying = _rooms.Where(r => hasTime && r.Value.IsPinned).Select(r => r.Key).ToHashSet(StringComparer.Ordinal);
-                    var relays = hasRelays ? _rooms.ToDictionary(r => r.Key, r => r.Value.Relays, StringComparer.Ordinal) : null;
+                    var uses = _rooms
+                        .Where(r => r.Value.Opened.IsCompletedSuccessfully)
+                        .ToDictionary(r => r.Key, r => r.Value.Use, StringComparer.Ordinal);
+                    var staying = _rooms
+                        .Where(r => hasTime && r.Value.IsPinned)
+                        .Select(r => r.Key)
+                        .ToHashSet(StringComparer.Ordinal);
+                    var relays = hasRelays
+                        ? _rooms.ToDictionary(r => r.Key, r => r.Value.Relays, StringComparer.Ordinal)
+                        : null;
                     var report = new MediaReport(_life, state, uses) { Staying = staying, Relays = relays };
                     foreach (var conference in await _places.ReportAsync(report).ConfigureAwait(false))
                         _tell(new MediaLeaves(ConferenceKey.Of(conference), _life, state == MediaServerState.None));
@@ -152,9 +183,12 @@ internal sealed class MediaKeeper : IAsyncDisposable
             }
             catch (Exception cause)
             {
-                if (cause is not StoreUnavailableException) _log.ReportFailed(cause); // The node says that the store is away.
+                if (cause is not StoreUnavailableException)
+                    _log.ReportFailed(cause); // The node says that the store is away.
             }
-            await ((Task)_wake.WaitAsync(Beat.Until(LookEvery), _stop.Token)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)_wake.WaitAsync(Beat.Until(LookEvery), _stop.Token)).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing
+            );
         }
     }
 }

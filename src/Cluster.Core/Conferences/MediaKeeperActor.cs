@@ -15,5 +15,6 @@ internal sealed class MediaKeeperActor : ReceiveActor
     }
 
     /// <summary>That of the node with this address.</summary>
-    public static ActorSelection At(ActorSystem system, string address) => system.ActorSelection($"{address}/user/{Name}");
+    public static ActorSelection At(ActorSystem system, string address) =>
+        system.ActorSelection($"{address}/user/{Name}");
 }

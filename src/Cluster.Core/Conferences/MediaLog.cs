@@ -8,6 +8,10 @@ internal static partial class MediaLog
     [LoggerMessage(1451, LogLevel.Error, "A report on this node's media server failed; the next one follows")]
     public static partial void ReportFailed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1452, LogLevel.Warning, "Conference {Conference} gets no relays from {Origin}, and goes on with one server less: {Reason}")]
+    [LoggerMessage(
+        1452,
+        LogLevel.Warning,
+        "Conference {Conference} gets no relays from {Origin}, and goes on with one server less: {Reason}"
+    )]
     public static partial void RelayFailed(this ILogger log, string conference, string origin, string reason);
 }

@@ -34,7 +34,9 @@ internal abstract record MediaRequest
 /// <param name="Person">Who asks.</param>
 /// <param name="Joined">The sequence since which he is in it: who left it after that is out.</param>
 /// <param name="Request">What he asks.</param>
-internal sealed record MediaCall(string Conference, string Person, long Joined, MediaRequest Request) : IWire, IDeadLetterSuppression
+internal sealed record MediaCall(string Conference, string Person, long Joined, MediaRequest Request)
+    : IWire,
+        IDeadLetterSuppression
 {
     /// <summary>The conference's newest event when the call was checked. The room takes it in first.</summary>
     public long Head { get; init; }

@@ -8,13 +8,23 @@ internal static class MediaMetrics
 {
     public static void Show(Meters meters, MediaKeeper keeper, IMediaServer server)
     {
-        meters.Show("media.up", "server", "1 while this node's media server can be used, else 0.", () => server.Status.IsHealthy ? 1 : 0);
-        meters.Show("media.conferences", "conference", "Conferences that use this node's media server.", () => keeper.OpenRooms.Count());
-        meters.Show("media.participants", "participant", "Participants who use it.", () => keeper.OpenRooms.Sum(room => room.Participants));
-        meters.Show("media.connections", "connection", "Their connections, up to two each.", () => server.Status.Connections);
-        meters.Show("media.relays", "stream", "Streams that it receives from other media servers.", () => keeper.OpenRooms.Sum(room => room.Relays));
-        meters.ShowGauge(
-            "media.load", "1", "Its load; 1 is what its machine carries.",
-            () => server.Status is { LoadMax: > 0 } status ? (double)status.Load / status.LoadMax : null);
+        meters.Show("media.up", "server", "1 while this node's media server can be used, else 0.", () =>
+            server.Status.IsHealthy ? 1 : 0
+        );
+        meters.Show("media.conferences", "conference", "Conferences that use this node's media server.", () =>
+            keeper.OpenRooms.Count()
+        );
+        meters.Show("media.participants", "participant", "Participants who use it.", () =>
+            keeper.OpenRooms.Sum(room => room.Participants)
+        );
+        meters.Show("media.connections", "connection", "Their connections, up to two each.", () =>
+            server.Status.Connections
+        );
+        meters.Show("media.relays", "stream", "Streams that it receives from other media servers.", () =>
+            keeper.OpenRooms.Sum(room => room.Relays)
+        );
+        meters.ShowGauge("media.load", "1", "Its load; 1 is what its machine carries.", () =>
+            server.Status is { LoadMax: > 0 } status ? (double)status.Load / status.LoadMax : null
+        );
     }
 }

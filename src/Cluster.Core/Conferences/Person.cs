@@ -31,7 +31,15 @@ internal enum PersonStanding
 /// <param name="Sends">What he says that he sends.</param>
 /// <param name="IsAttended">Came over a connection, and is gone when he has none any more.</param>
 internal sealed record Person(
-    string Name, PersonStanding Standing = PersonStanding.None, long Since = 0, bool IsHost = false, bool IsMuted = false, bool HasHandUp = false, MediaKinds Sends = MediaKinds.None, bool IsAttended = false)
+    string Name,
+    PersonStanding Standing = PersonStanding.None,
+    long Since = 0,
+    bool IsHost = false,
+    bool IsMuted = false,
+    bool HasHandUp = false,
+    MediaKinds Sends = MediaKinds.None,
+    bool IsAttended = false
+)
 {
     /// <summary>The event that ended the person's wait, and the first that they may read; 0 where none is recorded.</summary>
     public long ReadsFrom { get; init; }
@@ -68,7 +76,10 @@ internal sealed record Person(
 
     /// <summary>What they ask of a media server.</summary>
     public MediaUse UseIn(ConferencePlan plan) =>
-        new(1, Count(MediaKinds.Audio), Count(MediaKinds.Camera), Count(MediaKinds.Screen)) { Audience = Webinar.MaySend(plan, this) ? 0 : 1 };
+        new(1, Count(MediaKinds.Audio), Count(MediaKinds.Camera), Count(MediaKinds.Screen))
+        {
+            Audience = Webinar.MaySend(plan, this) ? 0 : 1,
+        };
 
     /// <summary>The person after an act that changes a switch of theirs. The audience of a webinar sends nothing and is not muted.</summary>
     public Person After(ConferenceEvent.Did did, ConferencePlan plan)
@@ -87,12 +98,13 @@ internal sealed record Person(
     }
 
     /// <summary>The person after an event; one who is not in it sends nothing and has no hand up.</summary>
-    public Person As(PersonStanding standing, long since) => new(Name, standing, since, IsHost && standing != PersonStanding.Removed)
-    {
-        ReadsFrom = ReadsFrom,
-        IsGuest = IsGuest,
-        ComesMuted = standing != PersonStanding.Here && (IsMuted || ComesMuted),
-    };
+    public Person As(PersonStanding standing, long since) =>
+        new(Name, standing, since, IsHost && standing != PersonStanding.Removed)
+        {
+            ReadsFrom = ReadsFrom,
+            IsGuest = IsGuest,
+            ComesMuted = standing != PersonStanding.Here && (IsMuted || ComesMuted),
+        };
 
     private int Count(MediaKinds kind) => Sends.HasFlag(kind) ? 1 : 0;
 }

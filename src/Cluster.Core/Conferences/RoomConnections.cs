@@ -9,7 +9,13 @@ namespace ActorCluster.Conferences;
 /// <param name="server">Has the room.</param>
 /// <param name="conference">Says who may do what, and on which server each sender is.</param>
 /// <param name="relays">Null if the server has none.</param>
-internal sealed class RoomConnections(string name, long life, IMediaServer server, ConferenceCopy conference, RelayDemand? relays)
+internal sealed class RoomConnections(
+    string name,
+    long life,
+    IMediaServer server,
+    ConferenceCopy conference,
+    RelayDemand? relays
+)
 {
     /// <summary>Those who receive, each with the number of their small pictures.</summary>
     private readonly ConcurrentDictionary<string, int> _receiving = new(StringComparer.Ordinal);
@@ -36,11 +42,16 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
         {
             await RemoveAsync(call.Person).ConfigureAwait(false);
             throw conference.IsClosed // Then it may not know a newcomer.
-                ? new MediaException(MediaFailure.NotThere, $"The media room of conference {name} is ending; ask again.")
+                ? new MediaException(
+                    MediaFailure.NotThere,
+                    $"The media room of conference {name} is ending; ask again."
+                )
                 : new MediaException(MediaFailure.Refused, $"You are not in conference {name} any more.");
         }
 
-        return call.Request is MediaRequest.Publish && await StopUnlessOnStageAsync(call.Person).ConfigureAwait(false) ? MediaReply.NotOnStage : reply;
+        return call.Request is MediaRequest.Publish && await StopUnlessOnStageAsync(call.Person).ConfigureAwait(false)
+            ? MediaReply.NotOnStage
+            : reply;
     }
 
     public Task RemoveAsync(string person)
@@ -62,8 +73,10 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
     /// <summary>True if the participant may not send.</summary>
     public async Task<bool> StopUnlessOnStageAsync(string person)
     {
-        if (conference.Read(known => Webinar.MaySend(known.Plan, known.Of(person)))) return false;
-        if (Serves(person)) await MediaAttempt.TryAsync(() => server.StopAsync(name, person)).ConfigureAwait(false);
+        if (conference.Read(known => Webinar.MaySend(known.Plan, known.Of(person))))
+            return false;
+        if (Serves(person))
+            await MediaAttempt.TryAsync(() => server.StopAsync(name, person)).ConfigureAwait(false);
         return true;
     }
 
@@ -72,13 +85,20 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
         switch (request)
         {
             case MediaRequest.Publish publish:
-                var answer = await server.PublishAsync(name, person, publish.Offer, publish.Kinds).ConfigureAwait(false);
-                if (conference.Read(known => known.Of(person).IsMuted)) await MuteAsync(person, isMuted: true).ConfigureAwait(false);
+                var answer = await server
+                    .PublishAsync(name, person, publish.Offer, publish.Kinds)
+                    .ConfigureAwait(false);
+                if (conference.Read(known => known.Of(person).IsMuted))
+                    await MuteAsync(person, isMuted: true).ConfigureAwait(false);
                 return new MediaReply(answer);
             case MediaRequest.Subscribe subscribe:
                 var offer = await SubscribeAsync(person, subscribe).ConfigureAwait(false);
-                if (offer.Sections.IsEmpty) _receiving.TryRemove(person, out _);
-                else _receiving[person] = await server.ChooseSmallAsync(name, person, subscribe.Small).ConfigureAwait(false);
+                if (offer.Sections.IsEmpty)
+                    _receiving.TryRemove(person, out _);
+                else
+                    _receiving[person] = await server
+                        .ChooseSmallAsync(name, person, subscribe.Small)
+                        .ConfigureAwait(false);
                 return new MediaReply(offer.Sdp) { IsNew = offer.IsNew, Sections = offer.Sections };
             case MediaRequest.Answer given:
                 await server.AnswerAsync(name, person, given.Sdp).ConfigureAwait(false);
@@ -94,15 +114,21 @@ internal sealed class RoomConnections(string name, long life, IMediaServer serve
 
     private Task<MediaOffer> SubscribeAsync(string person, MediaRequest.Subscribe subscribe)
     {
-        if (relays is not null && conference.Read(known => known.Media.HasRelays ? OriginsOf(subscribe.Streams, known) : null) is { } origins)
+        if (
+            relays is not null
+            && conference.Read(known => known.Media.HasRelays ? OriginsOf(subscribe.Streams, known) : null)
+                is { } origins
+        )
             return relays.SubscribeAsync(person, origins, subscribe.Small);
         relays?.Forget(person);
         return server.SubscribeAsync(name, person, subscribe.Streams);
     }
 
     /// <summary>A sender without a server is left out, like a stream that nobody sends.</summary>
-    private Dictionary<MediaStream, long> OriginsOf(IEnumerable<MediaStream> streams, Conference known) => streams.Distinct()
-        .Select(stream => (Stream: stream, Origin: known.ServerOf(stream.Person)?.Life ?? 0))
-        .Where(sent => sent.Origin != 0)
-        .ToDictionary(sent => sent.Stream, sent => sent.Origin == life ? 0 : sent.Origin);
+    private Dictionary<MediaStream, long> OriginsOf(IEnumerable<MediaStream> streams, Conference known) =>
+        streams
+            .Distinct()
+            .Select(stream => (Stream: stream, Origin: known.ServerOf(stream.Person)?.Life ?? 0))
+            .Where(sent => sent.Origin != 0)
+            .ToDictionary(sent => sent.Stream, sent => sent.Origin == life ? 0 : sent.Origin);
 }

@@ -12,7 +12,11 @@ namespace ActorCluster.Diagnostics;
 /// <summary>Checks the node, its regions and the database for as long as the node runs.</summary>
 internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFeature> regions) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("findings", 1, FindingTable.Statements), new("findings", 2, FindingTable.ReplicaIdentity)];
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("findings", 1, FindingTable.Statements),
+        new("findings", 2, FindingTable.ReplicaIdentity),
+    ];
 
     private volatile NodeDiagnostics? _diagnostics;
     private volatile TaskRunner? _tasks;
@@ -32,7 +36,8 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
 
     public override void Configure(NodeContext context) => _tasks = context.Tasks;
 
-    public override void Joining(NodeContext context, MembershipAgent membership) => Shards = new ShardCensus(context.System);
+    public override void Joining(NodeContext context, MembershipAgent membership) =>
+        Shards = new ShardCensus(context.System);
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {

@@ -10,30 +10,54 @@ internal static class FindingTable
     public const string Name = "ac_finding";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-        [$"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)"];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)",
+        ];
 
     /// <summary>It has no key, and PostgreSQL deletes no rows from such a table while a publication includes it.</summary>
-    public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) => store.Sql.ReplicateWithoutKey(store.Table(Name));
+    public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
+        store.Sql.ReplicateWithoutKey(store.Table(Name));
 
     /// <summary>Replaces the earlier findings of this incarnation.</summary>
-    public static async Task<bool> WriteAsync(StoreSession db, StoreAddress store, long incarnationId, IEnumerable<Finding> findings)
+    public static async Task<bool> WriteAsync(
+        StoreSession db,
+        StoreAddress store,
+        long incarnationId,
+        IEnumerable<Finding> findings
+    )
     {
-        await db.RunAllAsync(
-        [
-            new($"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", incarnationId)),
-            .. findings.Select(f => new StoreStatement(
-                $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)", ("life", incarnationId), ("kind", f.Kind), ("fault", f.IsFault ? 1 : 0), ("said", f.Text.Replace('\0', ' ')))),
-        ]).ConfigureAwait(false);
+        await db.RunAllAsync([
+                new(
+                    $"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')",
+                    ("life", incarnationId)
+                ),
+                .. findings.Select(f => new StoreStatement(
+                    $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)",
+                    ("life", incarnationId),
+                    ("kind", f.Kind),
+                    ("fault", f.IsFault ? 1 : 0),
+                    ("said", f.Text.Replace('\0', ' '))
+                )),
+            ])
+            .ConfigureAwait(false);
         return true;
     }
 
     public static async Task<ILookup<long, Finding>> ByIncarnationAsync(StoreSession db, StoreAddress store) =>
-        (await db.ReadAsync(row => (IncarnationId: row.GetInt64(3), Found: Read(row)), $"SELECT kind, is_fault, said, life FROM {store.Table(Name)}").ConfigureAwait(false))
-        .ToLookup(f => f.IncarnationId, f => f.Found);
+        (
+            await db.ReadAsync(
+                    row => (IncarnationId: row.GetInt64(3), Found: Read(row)),
+                    $"SELECT kind, is_fault, said, life FROM {store.Table(Name)}"
+                )
+                .ConfigureAwait(false)
+        ).ToLookup(f => f.IncarnationId, f => f.Found);
 
     /// <summary>Of members, each once.</summary>
-    public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) => db.ReadAsync(
-        Read, $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said");
+    public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) =>
+        db.ReadAsync(
+            Read,
+            $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said"
+        );
 
     private static Finding Read(DbDataReader row) => new(row.GetString(0), row.GetInt32(1) != 0, row.GetString(2));
 }

@@ -7,29 +7,45 @@ namespace ActorCluster.Diagnostics;
 internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
     public override async Task<List<Finding>> ServerAsync() =>
-        [.. await SettingsAsync().ConfigureAwait(false), .. (await Replication.ReadAsync(Db, Store).ConfigureAwait(false))?.Findings ?? []];
+        [
+            .. await SettingsAsync().ConfigureAwait(false),
+            .. (await Replication.ReadAsync(Db, Store).ConfigureAwait(false))?.Findings ?? [],
+        ];
 
-    private Task<List<Finding>> SettingsAsync() => Db.ReadAsync(
-        row => Finding.OfSettings(row.GetString(0) switch
-        {
-            "recovery" => PostgresHosts.ReadOnly,
-            "encoding" =>
-                "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
-            "connections" => "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
-            var off => $"PostgreSQL has {off} = off, so a power failure loses messages that were acknowledged. Set it to on.",
-        }),
-        $"""
-        SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
-        UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresFitness.NarrowEncoding})
-        UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
-        UNION ALL SELECT 'connections' WHERE (SELECT sum(numbackends) FROM pg_stat_database) > 0.9 * CAST(current_setting('max_connections') AS integer)
-        """);
+    private Task<List<Finding>> SettingsAsync() =>
+        Db.ReadAsync(
+            row =>
+                Finding.OfSettings(
+                    row.GetString(0) switch
+                    {
+                        "recovery" => PostgresHosts.ReadOnly,
+                        "encoding" =>
+                            "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
+                        "connections" =>
+                            "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
+                        var off =>
+                            $"PostgreSQL has {off} = off, so a power failure loses messages that were acknowledged. Set it to on.",
+                    }
+                ),
+            $"""
+            SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
+            UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresFitness.NarrowEncoding})
+            UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
+            UNION ALL SELECT 'connections' WHERE (SELECT sum(numbackends) FROM pg_stat_database) > 0.9 * CAST(current_setting('max_connections') AS integer)
+            """
+        );
 
     public override async Task<List<Finding>> SequenceAsync()
     {
         var sequence = new JournalSequence(Store);
-        if (await sequence.IsBehindAsync(Db).ConfigureAwait(false) is not true) return [];
-        return [Finding.OfSettings($"The journal's sequence is behind its rows, and nodes before 0.3.0 do not raise it. {sequence.Fix}")];
+        if (await sequence.IsBehindAsync(Db).ConfigureAwait(false) is not true)
+            return [];
+        return
+        [
+            Finding.OfSettings(
+                $"The journal's sequence is behind its rows, and nodes before 0.3.0 do not raise it. {sequence.Fix}"
+            ),
+        ];
     }
 
     protected override async Task<List<Finding>> ReadAllAsync()

@@ -17,7 +17,10 @@ internal sealed class RegionChecks(ActorSystem system)
     public async Task<List<string>> WithoutCoordinatorAsync(Func<string, bool> isChecked)
     {
         var types = _sharding.ShardTypeNames.Where(isChecked).Order(StringComparer.Ordinal).ToList();
-        var answers = await Task.WhenAll(types.Select(type => AskAsync<CurrentRegions>(_sharding.ShardRegion(type), GetCurrentRegions.Instance))).ConfigureAwait(false);
+        var answers = await Task.WhenAll(
+                types.Select(type => AskAsync<CurrentRegions>(_sharding.ShardRegion(type), GetCurrentRegions.Instance))
+            )
+            .ConfigureAwait(false);
         return [.. types.Where((_, i) => answers[i] is not { Regions.Count: > 0 })];
     }
 
@@ -28,13 +31,31 @@ internal sealed class RegionChecks(ActorSystem system)
         foreach (var type in _sharding.ShardTypeNames)
         {
             var path = _sharding.ShardRegion(type).Path.ToStringWithoutAddress();
-            var states = await Task.WhenAll(members.Select(m => AskAsync<CurrentShardRegionState>(system.ActorSelection(m.Address + path), GetShardRegionState.Instance))).ConfigureAwait(false);
+            var states = await Task.WhenAll(
+                    members.Select(m =>
+                        AskAsync<CurrentShardRegionState>(
+                            system.ActorSelection(m.Address + path),
+                            GetShardRegionState.Instance
+                        )
+                    )
+                )
+                .ConfigureAwait(false);
             var homes = new Dictionary<string, (long IncarnationId, string Shard)>(StringComparer.Ordinal);
-            foreach (var (member, shard) in members.SelectMany((m, i) => states[i]?.Shards.Select(shard => (m, shard)) ?? []))
+            foreach (
+                var (member, shard) in members.SelectMany((m, i) => states[i]?.Shards.Select(shard => (m, shard)) ?? [])
+            )
             {
                 foreach (var entity in shard.EntityIds)
                     if (!homes.TryAdd(entity, (member.Id, shard.ShardId)))
-                        twins.Add(new Twin(type, entity, homes[entity].IncarnationId, member.Id, homes[entity].Shard == shard.ShardId));
+                        twins.Add(
+                            new Twin(
+                                type,
+                                entity,
+                                homes[entity].IncarnationId,
+                                member.Id,
+                                homes[entity].Shard == shard.ShardId
+                            )
+                        );
             }
         }
         return twins;
@@ -47,23 +68,44 @@ internal sealed class RegionChecks(ActorSystem system)
     public async Task<List<Finding>> ForgettingAsync()
     {
         const string Replicator = "/system/sharding/replicator";
-        if ((await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null)).ConfigureAwait(false))?.Subject is not { } replicator)
+        if (
+            (
+                await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null))
+                    .ConfigureAwait(false)
+            )?.Subject
+            is not { } replicator
+        )
             return [];
         var keys = await AskAsync<GetKeysIdsResult>(replicator, Dsl.GetKeyIds).ConfigureAwait(false);
-        if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true) return [];
-        var store = await AskAsync<ActorIdentity>(system.ActorSelection($"{Replicator}/durableStore"), new Identify(null)).ConfigureAwait(false);
+        if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true)
+            return [];
+        var store = await AskAsync<ActorIdentity>(
+                system.ActorSelection($"{Replicator}/durableStore"),
+                new Identify(null)
+            )
+            .ConfigureAwait(false);
         return store is { Subject: null }
-            ? [Finding.OfSettings(
-                "A shard region without a role remembers its entities in distributed data, which forgets them when all nodes restart. " +
-                "Set its RememberEntitiesStore to Eventsourced, or give it a role.")]
+            ?
+            [
+                Finding.OfSettings(
+                    "A shard region without a role remembers its entities in distributed data, which forgets them when all nodes restart. "
+                        + "Set its RememberEntitiesStore to Eventsourced, or give it a role."
+                ),
+            ]
             : [];
     }
 
     private static async Task<T?> AskAsync<T>(ICanTell whom, object question)
         where T : class
     {
-        try { return await whom.Ask<object>(question, Within).ConfigureAwait(false) as T; }
-        catch (AskTimeoutException) { return null; }
+        try
+        {
+            return await whom.Ask<object>(question, Within).ConfigureAwait(false) as T;
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
     }
 
     /// <summary>An entity that runs on two incarnations.</summary>

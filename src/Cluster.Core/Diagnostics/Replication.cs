@@ -21,8 +21,7 @@ internal sealed record Standby(string Name, string Address, bool IsSynchronous, 
 internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Standby>? Standbys)
 {
     /// <summary>Logical subscribers and base backups are left out, since they cannot take over.</summary>
-    private const string Query =
-        """
+    private const string Query = """
         SELECT coalesce(host(inet_server_addr()), ''), r.pid IS NOT NULL, r.state IS NOT NULL,
             r.application_name, coalesce(host(r.client_addr), ''),
             r.sync_state IN ('sync', 'quorum') AND r.state = 'streaming' AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
@@ -37,57 +36,102 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
     /// <summary>
     /// The servers whose disks have a commit when it is acknowledged: 1, or 2 for two and more. Null if that is not known.
     /// </summary>
-    public int? Copies => Standbys is null ? null : Standbys.Any(standby => standby.IsSynchronous) ? 2 : 1;
+    public int? Copies =>
+        Standbys is null ? null
+        : Standbys.Any(standby => standby.IsSynchronous) ? 2
+        : 1;
 
     /// <summary>A database that stands alone is not reported: nobody expects a second copy of it.</summary>
-    public IEnumerable<Finding> Findings => this switch
-    {
-        { Standbys: null } =>
-            [Finding.OfSettings("The standbys' state is hidden from the database role. Run: GRANT pg_read_all_stats TO the role")],
-        { Copies: > 1 } or { Hosts: 1, Standbys: [] } => [],
-        _ =>
-        [
-            new Finding(Finding.OneCopy, IsFault: false, "Commits have only one copy, so they are lost with the primary's disk. "
-                + (Standbys.Count == 0
-                    ? "No standby is connected: repair the other server."
-                    : "The standby is behind, or not synchronous.")),
-        ],
-    };
+    public IEnumerable<Finding> Findings =>
+        this switch
+        {
+            { Standbys: null } =>
+            [
+                Finding.OfSettings(
+                    "The standbys' state is hidden from the database role. Run: GRANT pg_read_all_stats TO the role"
+                ),
+            ],
+            { Copies: > 1 } or { Hosts: 1, Standbys: [] } => [],
+            _ =>
+            [
+                new Finding(
+                    Finding.OneCopy,
+                    IsFault: false,
+                    "Commits have only one copy, so they are lost with the primary's disk. "
+                        + (
+                            Standbys.Count == 0
+                                ? "No standby is connected: repair the other server."
+                                : "The standby is behind, or not synchronous."
+                        )
+                ),
+            ],
+        };
 
     /// <summary>Null for SQLite, and on a standby.</summary>
     public static async Task<Replication?> ReadAsync(StoreSession db, StoreAddress store)
     {
-        if (!store.IsPostgres) return null;
+        if (!store.IsPostgres)
+            return null;
         var rows = await db.ReadAsync(
-            row => (Primary: row.GetString(0), IsHidden: row.GetBoolean(1) && !row.GetBoolean(2), Standby: row.GetBoolean(2)
-                ? new Standby(row.GetString(3), row.GetString(4), row.GetBoolean(5), row.GetInt64(6), row.GetDouble(7))
-                : null),
-            Query).ConfigureAwait(false);
-        if (rows.Count == 0) return null;
+                row =>
+                    (
+                        Primary: row.GetString(0),
+                        IsHidden: row.GetBoolean(1) && !row.GetBoolean(2),
+                        Standby: row.GetBoolean(2)
+                            ? new Standby(
+                                row.GetString(3),
+                                row.GetString(4),
+                                row.GetBoolean(5),
+                                row.GetInt64(6),
+                                row.GetDouble(7)
+                            )
+                            : null
+                    ),
+                Query
+            )
+            .ConfigureAwait(false);
+        if (rows.Count == 0)
+            return null;
         var hosts = CommaList.Split(new NpgsqlConnectionStringBuilder(store.ConnectionString).Host!).Length;
         return new Replication(
-            rows[0].Primary, hosts, rows.Exists(row => row.IsHidden) ? null : [.. rows.Select(row => row.Standby).OfType<Standby>()]);
+            rows[0].Primary,
+            hosts,
+            rows.Exists(row => row.IsHidden) ? null : [.. rows.Select(row => row.Standby).OfType<Standby>()]
+        );
     }
 
     /// <summary>A row for each server, for the control centre and the tool.</summary>
     public JsonArray ToRows()
     {
-        var state = Copies switch { null => "unknown", 1 => "one copy", _ => "mirrored" };
+        var state = Copies switch
+        {
+            null => "unknown",
+            1 => "one copy",
+            _ => "mirrored",
+        };
         return
         [
             Row("primary", "", Primary, Copies == 1 && !Findings.Any() ? "single" : state, null),
             .. (Standbys ?? []).Select(standby =>
-                Row("standby", standby.Name, standby.Address, standby.IsSynchronous ? "synchronous" : "asynchronous", standby)),
+                Row(
+                    "standby",
+                    standby.Name,
+                    standby.Address,
+                    standby.IsSynchronous ? "synchronous" : "asynchronous",
+                    standby
+                )
+            ),
         ];
 
-        static JsonNode Row(string role, string name, string address, string state, Standby? standby) => new JsonObject
-        {
-            ["role"] = role,
-            ["name"] = name,
-            ["address"] = address,
-            ["state"] = state,
-            ["lagBytes"] = standby?.LagBytes,
-            ["lagMs"] = standby is null ? null : Math.Round(standby.LagSeconds * 1_000, 1),
-        };
+        static JsonNode Row(string role, string name, string address, string state, Standby? standby) =>
+            new JsonObject
+            {
+                ["role"] = role,
+                ["name"] = name,
+                ["address"] = address,
+                ["state"] = state,
+                ["lagBytes"] = standby?.LagBytes,
+                ["lagMs"] = standby is null ? null : Math.Round(standby.LagSeconds * 1_000, 1),
+            };
     }
 }

@@ -20,7 +20,13 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     /// <summary>The tasks whose failure is an event, and whose recovery is not one yet.</summary>
     private readonly HashSet<string> _announced = [];
 
-    private List<(string Name, bool IsFailing, bool HasSucceeded, string? Error, DateTimeOffset? RunningSince)> _written = [];
+    private List<(
+        string Name,
+        bool IsFailing,
+        bool HasSucceeded,
+        string? Error,
+        DateTimeOffset? RunningSince
+    )> _written = [];
     private long _writtenAt;
 
     public override IReadOnlyList<Migration> Migrations => Tables;
@@ -28,18 +34,31 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         node.Meters.ShowSeconds(
-            "task.failing", "For how long all steps of a background task have failed.", "actorcluster.task.name",
-            () => context.Tasks.Here.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds)));
-        context.Run(new("task-report", "The list of background tasks is out of date", s_lookEvery, _ => WriteAsync(context, membership)));
+            "task.failing",
+            "For how long all steps of a background task have failed.",
+            "actorcluster.task.name",
+            () => context.Tasks.Here.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
+        );
+        context.Run(
+            new("task-report", "The list of background tasks is out of date", s_lookEvery, _ =>
+                WriteAsync(context, membership)
+            )
+        );
     }
 
     private async Task<NextStep> WriteAsync(NodeContext context, MembershipAgent membership)
     {
-        foreach (var task in context.Tasks.Here) Announce(task);
+        foreach (var task in context.Tasks.Here)
+            Announce(task);
         var tasks = context.Tasks.Status.ToList();
-        var states = tasks.ConvertAll(task => (task.Name, task.IsFailing, task.LastSuccess is not null, task.LastError, task.RunningSince));
-        if (states.SequenceEqual(_written) && Stopwatch.GetElapsedTime(_writtenAt) < s_writeEvery) return NextStep.AfterPeriod;
-        await node.AdminLine.TransactAsync(db => new TaskTable(node.Store, db).WriteAsync(membership.Self.Id, tasks)).ConfigureAwait(false);
+        var states = tasks.ConvertAll(task =>
+            (task.Name, task.IsFailing, task.LastSuccess is not null, task.LastError, task.RunningSince)
+        );
+        if (states.SequenceEqual(_written) && Stopwatch.GetElapsedTime(_writtenAt) < s_writeEvery)
+            return NextStep.AfterPeriod;
+        await node
+            .AdminLine.TransactAsync(db => new TaskTable(node.Store, db).WriteAsync(membership.Self.Id, tasks))
+            .ConfigureAwait(false);
         _written = states;
         _writtenAt = Stopwatch.GetTimestamp();
         return NextStep.AfterPeriod;
@@ -49,9 +68,11 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
     {
         var status = task.Status;
         var works = !status.IsFailing && status.LastSuccess >= status.LastErrorAt.GetValueOrDefault();
-        var news = task.Finding is { } finding && _announced.Add(task.Name) ? finding.Text
+        var news =
+            task.Finding is { } finding && _announced.Add(task.Name) ? finding.Text
             : works && _announced.Remove(task.Name) ? $"The background task {task.Name} works again on {node.Name}."
             : null;
-        if (news is not null) node.Events.Tell(ClusterEvent.New(ClusterEvent.Task, node.Name, news));
+        if (news is not null)
+            node.Events.Tell(ClusterEvent.New(ClusterEvent.Task, node.Name, news));
     }
 }

@@ -19,58 +19,72 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
 
     /// <summary>The times are in milliseconds since 1970, and 0 for never.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-            life BIGINT NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, is_failing INTEGER NOT NULL,
-            succeeded_at BIGINT NOT NULL, failed_at BIGINT NOT NULL, error TEXT NOT NULL, running_since BIGINT NOT NULL,
-            PRIMARY KEY(life, name))
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                    life BIGINT NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, is_failing INTEGER NOT NULL,
+                    succeeded_at BIGINT NOT NULL, failed_at BIGINT NOT NULL, error TEXT NOT NULL, running_since BIGINT NOT NULL,
+                    PRIMARY KEY(life, name))
+                """,
+        ];
 
     /// <summary>Replaces the earlier rows of this incarnation.</summary>
-    public Task WriteAsync(long incarnationId, IEnumerable<BackgroundTaskStatus> tasks) => db.RunAllAsync(
-    [
-        new($"DELETE FROM {_tasks} WHERE life = @life OR life NOT IN ({_members})", ("life", incarnationId)),
-        .. tasks.Select(task => new StoreStatement(
-            $"INSERT INTO {_tasks} VALUES(@life, @name, @node, @failing, @succeeded, @failed, @error, @running) ON CONFLICT DO NOTHING",
-            ("life", incarnationId), ("name", task.Name), ("node", task.Node), ("failing", task.IsFailing ? 1 : 0),
-            ("succeeded", task.LastSuccess?.ToUnixTimeMilliseconds() ?? 0), ("failed", task.LastErrorAt?.ToUnixTimeMilliseconds() ?? 0),
-            ("error", task.LastError ?? ""), ("running", task.RunningSince?.ToUnixTimeMilliseconds() ?? 0))),
-    ]);
+    public Task WriteAsync(long incarnationId, IEnumerable<BackgroundTaskStatus> tasks) =>
+        db.RunAllAsync([
+            new($"DELETE FROM {_tasks} WHERE life = @life OR life NOT IN ({_members})", ("life", incarnationId)),
+            .. tasks.Select(task => new StoreStatement(
+                $"INSERT INTO {_tasks} VALUES(@life, @name, @node, @failing, @succeeded, @failed, @error, @running) ON CONFLICT DO NOTHING",
+                ("life", incarnationId),
+                ("name", task.Name),
+                ("node", task.Node),
+                ("failing", task.IsFailing ? 1 : 0),
+                ("succeeded", task.LastSuccess?.ToUnixTimeMilliseconds() ?? 0),
+                ("failed", task.LastErrorAt?.ToUnixTimeMilliseconds() ?? 0),
+                ("error", task.LastError ?? ""),
+                ("running", task.RunningSince?.ToUnixTimeMilliseconds() ?? 0)
+            )),
+        ]);
 
     /// <summary>A row for each task and node, as operators get it.</summary>
     public async Task<JsonArray> ReadAsync() =>
-    [
-        .. await db.ReadAsync(
-            row => new JsonObject
-            {
-                ["task"] = row.GetString(0),
-                ["node"] = row.GetString(1),
-                ["state"] = row.GetString(1).Length == 0 ? Unhosted
-                    : row.GetInt32(2) == 1 ? Failing
-                    : row.GetInt64(6) > 0 ? "running"
-                    : row.GetInt64(3) > 0 ? "ok"
-                    : "waiting",
-                ["since"] = TimeOf(row.GetInt64(6)),
-                ["lastSuccess"] = TimeOf(row.GetInt64(3)),
-                ["lastFailure"] = TimeOf(row.GetInt64(4)),
-                ["lastError"] = row.GetString(5),
-            },
-            $"""
-            SELECT name, node, is_failing, succeeded_at, failed_at, error, running_since
-            FROM {_tasks}
-            WHERE life IN ({_members})
-            UNION ALL
-            SELECT name, '', 0, 0, 0, '', 0
-            FROM {store.Table("ac_controller")}
-            WHERE name = 'backup'
-                AND name NOT IN (SELECT name FROM {store.Table("ac_controller_host")} WHERE life IN ({_members}))
-            ORDER BY 1, 2
-            """).ConfigureAwait(false),
-    ];
+        [
+            .. await db.ReadAsync(
+                    row => new JsonObject
+                    {
+                        ["task"] = row.GetString(0),
+                        ["node"] = row.GetString(1),
+                        ["state"] =
+                            row.GetString(1).Length == 0 ? Unhosted
+                            : row.GetInt32(2) == 1 ? Failing
+                            : row.GetInt64(6) > 0 ? "running"
+                            : row.GetInt64(3) > 0 ? "ok"
+                            : "waiting",
+                        ["since"] = TimeOf(row.GetInt64(6)),
+                        ["lastSuccess"] = TimeOf(row.GetInt64(3)),
+                        ["lastFailure"] = TimeOf(row.GetInt64(4)),
+                        ["lastError"] = row.GetString(5),
+                    },
+                    $"""
+                    SELECT name, node, is_failing, succeeded_at, failed_at, error, running_since
+                    FROM {_tasks}
+                    WHERE life IN ({_members})
+                    UNION ALL
+                    SELECT name, '', 0, 0, 0, '', 0
+                    FROM {store.Table("ac_controller")}
+                    WHERE name = 'backup'
+                        AND name NOT IN (SELECT name FROM {store.Table(
+                        "ac_controller_host"
+                    )} WHERE life IN ({_members}))
+                    ORDER BY 1, 2
+                    """
+                )
+                .ConfigureAwait(false),
+        ];
 
     private static string TimeOf(long unixMs) =>
-        unixMs == 0 ? ""
-        : DateTimeOffset.FromUnixTimeMilliseconds(unixMs).ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        unixMs == 0
+            ? ""
+            : DateTimeOffset
+                .FromUnixTimeMilliseconds(unixMs)
+                .ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 }

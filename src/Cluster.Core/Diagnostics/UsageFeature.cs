@@ -25,7 +25,9 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     /// <summary>With the first digits of the commit, if the build names one.</summary>
     public static string Version { get; } =
-        typeof(UsageFeature).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+') switch
+        typeof(UsageFeature)
+            .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
+            .InformationalVersion.Split('+') switch
         {
             [var number, { Length: > 7 } commit] => $"{number}+{commit[..7]}",
             var parts => string.Join('+', parts),
@@ -35,19 +37,32 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.ShowGauge("disk.free", "By", "Free space on the disk of the SQLite file, or else of the data folder.", () => FreeDiskBytes());
-        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () => (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds);
-        node.Meters.ShowGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () => _replication?.Copies);
-        node.Meters.ShowGauge("database.hosts", "{host}", "The hosts that the connection string names.", () => _replication?.Hosts);
         node.Meters.ShowGauge(
-            "database.standby.lag", "By", "The write-ahead log that the slowest standby lacks.",
-            () => _replication?.Standbys?.Max(standby => (long?)standby.LagBytes));
+            "disk.free",
+            "By",
+            "Free space on the disk of the SQLite file, or else of the data folder.",
+            () => FreeDiskBytes()
+        );
+        node.Meters.ShowGauge("backup.age", "s", "The age of the cluster's last backup.", () =>
+            (node.Clock.GetUtcNow() - _backup?.At)?.TotalSeconds
+        );
+        node.Meters.ShowGauge("database.copies", "{copy}", "2 while a standby confirms each commit, else 1.", () =>
+            _replication?.Copies
+        );
+        node.Meters.ShowGauge("database.hosts", "{host}", "The hosts that the connection string names.", () =>
+            _replication?.Hosts
+        );
+        node.Meters.ShowGauge("database.standby.lag", "By", "The write-ahead log that the slowest standby lacks.", () =>
+            _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
+        );
         _before = Counters();
-        context.Run(new("usage", "The control centre's charts have a gap", Every, _ => SampleAsync(membership))
-        {
-            FirstAfter = FirstAfter,
-            Clock = node.Clock,
-        });
+        context.Run(
+            new("usage", "The control centre's charts have a gap", Every, _ => SampleAsync(membership))
+            {
+                FirstAfter = FirstAfter,
+                Clock = node.Clock,
+            }
+        );
     }
 
     private async Task<NextStep> SampleAsync(MembershipAgent membership)
@@ -67,19 +82,24 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         };
         _before = now;
         _backup = await node.AdminLine.ReadAsync(db => BackupFolder.LastAsync(node.Store, db)).ConfigureAwait(false);
-        _replication = await node.AdminLine.ReadAsync(db => Replication.ReadAsync(db, node.Store)).ConfigureAwait(false);
+        _replication = await node
+            .AdminLine.ReadAsync(db => Replication.ReadAsync(db, node.Store))
+            .ConfigureAwait(false);
         await node.AdminLine.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample)).ConfigureAwait(false);
         return NextStep.After(Every); // Not on the beat: rates are averages over whole periods.
     }
 
-    private (long At, long Messages, TimeSpan Cpu) Counters() => (node.Clock.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
+    private (long At, long Messages, TimeSpan Cpu) Counters() =>
+        (node.Clock.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
 
     private long? FreeDiskBytes()
     {
         try
         {
             var file = node.Store.File;
-            return new DriveInfo(file is null ? Path.GetFullPath(data) : StoreLocation.RealPathOf(file)).AvailableFreeSpace;
+            return new DriveInfo(
+                file is null ? Path.GetFullPath(data) : StoreLocation.RealPathOf(file)
+            ).AvailableFreeSpace;
         }
         catch (Exception cause) when (cause is IOException or ArgumentException or UnauthorizedAccessException)
         {

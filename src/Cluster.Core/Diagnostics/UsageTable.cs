@@ -36,53 +36,72 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
 
     public static readonly TimeSpan Kept = TimeSpan.FromHours(1);
 
-    private const string Columns = "node, version, life, at, uptime_ms, connections, millimessages, p50_us, p99_us, cpu_permille, memory, free_disk";
+    private const string Columns =
+        "node, version, life, at, uptime_ms, connections, millimessages, p50_us, p99_us, cpu_permille, memory, free_disk";
 
     private readonly string _table = store.Table(Name);
 
     private string Oldest => $"{store.Sql.NowMs} - {(long)Kept.TotalMilliseconds}";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-            at BIGINT NOT NULL, node TEXT NOT NULL, version TEXT NOT NULL, life BIGINT NOT NULL, uptime_ms BIGINT NOT NULL, connections BIGINT NOT NULL,
-            millimessages BIGINT NOT NULL, p50_us BIGINT NOT NULL, p99_us BIGINT NOT NULL, cpu_permille BIGINT NOT NULL, memory BIGINT NOT NULL,
-            free_disk BIGINT NOT NULL, PRIMARY KEY(at, node))
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                    at BIGINT NOT NULL, node TEXT NOT NULL, version TEXT NOT NULL, life BIGINT NOT NULL, uptime_ms BIGINT NOT NULL, connections BIGINT NOT NULL,
+                    millimessages BIGINT NOT NULL, p50_us BIGINT NOT NULL, p99_us BIGINT NOT NULL, cpu_permille BIGINT NOT NULL, memory BIGINT NOT NULL,
+                    free_disk BIGINT NOT NULL, PRIMARY KEY(at, node))
+                """,
+        ];
 
     /// <summary>Adds a sample, and deletes the old ones of all nodes. What is not known is stored as -1.</summary>
-    public Task AddAsync(UsageSample sample) => db.RunAllAsync(
-    [
-        new(
-            $"""
-            INSERT INTO {_table}({Columns})
-            VALUES(@node, @version, @life, {store.Sql.NowMs}, @uptime, @connections, @messages, @p50, @p99, @cpu, @memory, @disk) ON CONFLICT DO NOTHING
-            """,
-            ("node", sample.Node), ("version", sample.Version), ("life", sample.IncarnationId), ("uptime", (long)sample.Uptime.TotalMilliseconds),
-            ("connections", sample.Connections), ("messages", (long)Math.Round(1_000 * sample.MessagesPerSecond)),
-            ("p50", (long?)sample.Latency?.P50.TotalMicroseconds ?? -1), ("p99", (long?)sample.Latency?.P99.TotalMicroseconds ?? -1),
-            ("cpu", (long)Math.Round(1_000 * sample.Cpu)), ("memory", sample.MemoryBytes), ("disk", sample.FreeDiskBytes ?? -1)),
-        new($"DELETE FROM {_table} WHERE {store.Sql.AmongUnlocked("at", $"SELECT at FROM {_table} WHERE at < {Oldest}")}"),
-    ]);
+    public Task AddAsync(UsageSample sample) =>
+        db.RunAllAsync([
+            new(
+                $"""
+                INSERT INTO {_table}({Columns})
+                VALUES(@node, @version, @life, {store.Sql.NowMs}, @uptime, @connections, @messages, @p50, @p99, @cpu, @memory, @disk) ON CONFLICT DO NOTHING
+                """,
+                ("node", sample.Node),
+                ("version", sample.Version),
+                ("life", sample.IncarnationId),
+                ("uptime", (long)sample.Uptime.TotalMilliseconds),
+                ("connections", sample.Connections),
+                ("messages", (long)Math.Round(1_000 * sample.MessagesPerSecond)),
+                ("p50", (long?)sample.Latency?.P50.TotalMicroseconds ?? -1),
+                ("p99", (long?)sample.Latency?.P99.TotalMicroseconds ?? -1),
+                ("cpu", (long)Math.Round(1_000 * sample.Cpu)),
+                ("memory", sample.MemoryBytes),
+                ("disk", sample.FreeDiskBytes ?? -1)
+            ),
+            new(
+                $"DELETE FROM {_table} WHERE {store.Sql.AmongUnlocked("at", $"SELECT at FROM {_table} WHERE at < {Oldest}")}"
+            ),
+        ]);
 
     /// <summary>The samples of the last so long, the oldest first.</summary>
     public Task<List<UsageSample>> ReadAsync(TimeSpan since) =>
-        db.ReadAsync(Read, $"SELECT {Columns} FROM {_table} WHERE at >= {store.Sql.NowMs} - @since ORDER BY at", ("since", (long)since.TotalMilliseconds));
+        db.ReadAsync(
+            Read,
+            $"SELECT {Columns} FROM {_table} WHERE at >= {store.Sql.NowMs} - @since ORDER BY at",
+            ("since", (long)since.TotalMilliseconds)
+        );
 
     public Task<long> NowAsync() => db.CountAsync($"SELECT {store.Sql.NowMs}");
 
-    private static UsageSample Read(DbDataReader row) => new(row.GetString(0), row.GetString(1))
-    {
-        IncarnationId = row.GetInt64(2),
-        At = row.GetInt64(3),
-        Uptime = TimeSpan.FromMilliseconds(row.GetInt64(4)),
-        Connections = row.GetInt64(5),
-        MessagesPerSecond = row.GetInt64(6) / 1_000.0,
-        Latency = row.GetInt64(7) < 0 ? null : (TimeSpan.FromMicroseconds(row.GetInt64(7)), TimeSpan.FromMicroseconds(row.GetInt64(8))),
-        Cpu = row.GetInt64(9) / 1_000.0,
-        MemoryBytes = row.GetInt64(10),
-        FreeDiskBytes = row.GetInt64(11) < 0 ? null : row.GetInt64(11),
-    };
+    private static UsageSample Read(DbDataReader row) =>
+        new(row.GetString(0), row.GetString(1))
+        {
+            IncarnationId = row.GetInt64(2),
+            At = row.GetInt64(3),
+            Uptime = TimeSpan.FromMilliseconds(row.GetInt64(4)),
+            Connections = row.GetInt64(5),
+            MessagesPerSecond = row.GetInt64(6) / 1_000.0,
+            Latency =
+                row.GetInt64(7) < 0
+                    ? null
+                    : (TimeSpan.FromMicroseconds(row.GetInt64(7)), TimeSpan.FromMicroseconds(row.GetInt64(8))),
+            Cpu = row.GetInt64(9) / 1_000.0,
+            MemoryBytes = row.GetInt64(10),
+            FreeDiskBytes = row.GetInt64(11) < 0 ? null : row.GetInt64(11),
+        };
 }

@@ -36,7 +36,8 @@ internal sealed class BatchSender : Batcher
 
     public PeerNode? Remove(IActorRef node)
     {
-        if (_peers.TryRemove(node, out var peer)) peer.IsGone = true;
+        if (_peers.TryRemove(node, out var peer))
+            peer.IsGone = true;
         return peer;
     }
 
@@ -44,7 +45,8 @@ internal sealed class BatchSender : Batcher
     public void Confirm()
     {
         foreach (var (_, peer) in _peers)
-            if (!peer.IsSelf) Send(peer, null);
+            if (!peer.IsSelf)
+                Send(peer, null);
     }
 
     public void Send(PeerNode peer, IWire? item)
@@ -52,8 +54,10 @@ internal sealed class BatchSender : Batcher
         Append(peer, item);
 
         // A signal, such as typing, may be late. On a busy node it leaves with the next batch, and costs no message of its own.
-        if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf) Queued();
-        else if (Interlocked.Exchange(ref _hasLateItems, true) is false) _ = SendLateItemsAsync();
+        if (item is not IEntitySignal { MayBeLate: true } || peer.IsSelf)
+            Queued();
+        else if (Interlocked.Exchange(ref _hasLateItems, true) is false)
+            _ = SendLateItemsAsync();
     }
 
     protected override void SendQueued()
@@ -67,7 +71,8 @@ internal sealed class BatchSender : Batcher
             }
             _due.Clear();
         }
-        foreach (var (peer, items) in _leaving) Deliver(peer, items);
+        foreach (var (peer, items) in _leaving)
+            Deliver(peer, items);
         _leaving.Clear();
     }
 
@@ -75,9 +80,11 @@ internal sealed class BatchSender : Batcher
     {
         lock (_lock)
         {
-            if (peer.Waiting is null) _due.Add(peer);
+            if (peer.Waiting is null)
+                _due.Add(peer);
             peer.Waiting ??= [];
-            if (item is not null) peer.Waiting.Add(item);
+            if (item is not null)
+                peer.Waiting.Add(item);
         }
     }
 
@@ -90,7 +97,8 @@ internal sealed class BatchSender : Batcher
 
     private void Deliver(PeerNode peer, List<IWire> items)
     {
-        if (peer.IsGone) return;
+        if (peer.IsGone)
+            return;
         if (peer.IsSelf)
         {
             _readOwn(peer, items);

@@ -3,7 +3,9 @@ namespace ActorCluster.Entities;
 /// <summary>Sends what has queued up while the thread pool was busy. Waits for no clock, so a single item leaves at once.</summary>
 internal abstract class Batcher : IThreadPoolWorkItem
 {
-    private const int Idle = 0, Due = 1, Sending = 2;
+    private const int Idle = 0,
+        Due = 1,
+        Sending = 2;
 
     private int _state;
 
@@ -11,13 +13,15 @@ internal abstract class Batcher : IThreadPoolWorkItem
     {
         Interlocked.Exchange(ref _state, Sending);
         SendQueued();
-        if (Interlocked.CompareExchange(ref _state, Idle, Sending) == Due) Queue();
+        if (Interlocked.CompareExchange(ref _state, Idle, Sending) == Due)
+            Queue();
     }
 
     /// <summary>Call after adding an item. Thread-safe.</summary>
     protected void Queued()
     {
-        if (Interlocked.Exchange(ref _state, Due) == Idle) Queue();
+        if (Interlocked.Exchange(ref _state, Due) == Idle)
+            Queue();
     }
 
     /// <summary>Runs on one thread at a time.</summary>

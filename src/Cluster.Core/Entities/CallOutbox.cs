@@ -19,28 +19,38 @@ internal sealed class CallOutbox(Action<IEntityMessage> toRegion, Action<PeerNod
     /// <param name="home">The entity's node; null to let the region find it.</param>
     public void Add(IEntityMessage call, PeerNode? home = null)
     {
-        lock (_lock) (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Key, home), out _) ??= []).Add(call);
+        lock (_lock)
+            (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, (call.Key, home), out _) ??= []).Add(call);
         Queued();
     }
 
     protected override void SendQueued()
     {
-        lock (_lock) (_waiting, _leaving) = (_leaving, _waiting);
+        lock (_lock)
+            (_waiting, _leaving) = (_leaving, _waiting);
         foreach (var ((_, home), calls) in _leaving)
         {
-            foreach (var message in calls.Count == 1 || calls.Exists(call => call is not EntityCall) ? calls : Bundled(calls))
+            foreach (
+                var message in calls.Count == 1 || calls.Exists(call => call is not EntityCall) ? calls : Bundled(calls)
+            )
             {
-                if (home is null or { IsSelf: true }) toRegion(message);
-                else (CollectionsMarshal.GetValueRefOrAddDefault(_batches, home, out _) ??= []).Add(message);
+                if (home is null or { IsSelf: true })
+                    toRegion(message);
+                else
+                    (CollectionsMarshal.GetValueRefOrAddDefault(_batches, home, out _) ??= []).Add(message);
             }
         }
         foreach (var (home, items) in _batches)
-            foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf)) toNode(home, new EntityBatch(0, some));
+        foreach (var some in FrameBudget.Split(items, FrameBudget.SizeOf))
+            toNode(home, new EntityBatch(0, some));
         _leaving.Clear();
         _batches.Clear();
     }
 
     private static List<IEntityMessage> Bundled(List<IEntityMessage> calls) =>
-        [.. FrameBudget.Split<EntityCall>([.. calls.Cast<EntityCall>()], static call => call.Size, EntityCallBundle.CallsMax)
-            .Select(some => new EntityCallBundle(some))];
+        [
+            .. FrameBudget
+                .Split<EntityCall>([.. calls.Cast<EntityCall>()], static call => call.Size, EntityCallBundle.CallsMax)
+                .Select(some => new EntityCallBundle(some)),
+        ];
 }

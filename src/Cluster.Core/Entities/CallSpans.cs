@@ -17,7 +17,8 @@ internal sealed class CallSpans
         using var span = Spans.OfCall(method, ActivityKind.Client);
         try
         {
-            return await send(span is { Recorded: true, Id: { } id } ? call with { Trace = id } : call).ConfigureAwait(false);
+            return await send(span is { Recorded: true, Id: { } id } ? call with { Trace = id } : call)
+                .ConfigureAwait(false);
         }
         catch (HostException failure)
         {
@@ -34,15 +35,20 @@ internal sealed class CallSpans
     public void Begin(IActorRef caller, EntityCall call)
     {
         var before = Activity.Current; // An actor goes on with other calls.
-        if (!_open.ContainsKey((caller, call.Number)) && Spans.OfCall(call.Method, ActivityKind.Server, call.Trace) is { } span)
+        if (
+            !_open.ContainsKey((caller, call.Number))
+            && Spans.OfCall(call.Method, ActivityKind.Server, call.Trace) is { } span
+        )
             _open[(caller, call.Number)] = span;
         Activity.Current = before;
     }
 
     public void End(IActorRef caller, in EntityAnswer answer)
     {
-        if (!_open.Remove((caller, answer.Number), out var span)) return;
-        if (answer.Failure is { } failure) span.Fail($"{failure.Kind}");
+        if (!_open.Remove((caller, answer.Number), out var span))
+            return;
+        if (answer.Failure is { } failure)
+            span.Fail($"{failure.Kind}");
         span.Dispose();
     }
 }

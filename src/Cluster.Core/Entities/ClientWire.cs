@@ -24,14 +24,28 @@ internal static class ClientWire
             client.Commands.Add(sequence);
             client.Seqs.Add(seq);
             client.Counts.Add(count);
-            if (hasMarks) client.Marks.Add(mark);
+            if (hasMarks)
+                client.Marks.Add(mark);
         }
 
         return client;
     }
 
-    public static ClientCommands From(Proto.Client wire) => new(
-        Client(wire.High, wire.Low), wire.LowWater, wire.LastUnixMs,
-        [.. wire.Commands.Select((number, i) =>
-            new ExecutedCommand(number, wire.Seqs[i], wire.Counts[i], wire.Marks.Count > i ? wire.Marks[i] : 0))]);
+    public static ClientCommands From(Proto.Client wire) =>
+        new(
+            Client(wire.High, wire.Low),
+            wire.LowWater,
+            wire.LastUnixMs,
+            [
+                .. wire.Commands.Select(
+                    (number, i) =>
+                        new ExecutedCommand(
+                            number,
+                            wire.Seqs[i],
+                            wire.Counts[i],
+                            wire.Marks.Count > i ? wire.Marks[i] : 0
+                        )
+                ),
+            ]
+        );
 }

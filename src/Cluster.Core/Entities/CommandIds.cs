@@ -11,10 +11,16 @@ internal sealed class CommandIds
     private readonly ConcurrentBag<CommandId> _idle = [];
 
     /// <summary>The id of an idempotency key, from its first 16 bytes.</summary>
-    public static CommandId Of(ReadOnlySpan<byte> key) => new(new ClientId(BinaryPrimitives.ReadUInt128BigEndian(key)), 1);
+    public static CommandId Of(ReadOnlySpan<byte> key) =>
+        new(new ClientId(BinaryPrimitives.ReadUInt128BigEndian(key)), 1);
 
     public CommandId Next() =>
-        _idle.TryTake(out var last) ? last with { Sequence = last.Sequence + 1 } : Of(RandomNumberGenerator.GetBytes(16));
+        _idle.TryTake(out var last)
+            ? last with
+            {
+                Sequence = last.Sequence + 1,
+            }
+            : Of(RandomNumberGenerator.GetBytes(16));
 
     /// <summary>Lets the next command follow one that was answered. After a failure that one may still be on its way.</summary>
     public void Answered(CommandId id) => _idle.Add(id);

@@ -28,7 +28,12 @@ internal readonly record struct ExecutedCommand(long Sequence, long Seq, int Cou
 /// <param name="LowWater">Highest number that was dropped.</param>
 /// <param name="LastUnixMs">When the last was executed.</param>
 /// <param name="Commands">By number.</param>
-internal sealed record ClientCommands(ClientId Client, long LowWater, long LastUnixMs, IReadOnlyList<ExecutedCommand> Commands);
+internal sealed record ClientCommands(
+    ClientId Client,
+    long LowWater,
+    long LastUnixMs,
+    IReadOnlyList<ExecutedCommand> Commands
+);
 
 /// <summary>The commands that an entity has executed, by client. It makes retries idempotent.</summary>
 /// <remarks>
@@ -69,7 +74,8 @@ internal sealed class CommandWindow
     public CommandKnowledge Find(CommandId id, out ExecutedCommand executed)
     {
         executed = default;
-        if (!_clients.TryGetValue(id.Client, out var client)) return CommandKnowledge.Fresh;
+        if (!_clients.TryGetValue(id.Client, out var client))
+            return CommandKnowledge.Fresh;
         if (client.Find(id.Sequence) is { } found)
         {
             executed = AsRemembered(found);
@@ -103,20 +109,25 @@ internal sealed class CommandWindow
         _clients[id.Client] = new Client(id.Client) { HandledUpTo = id.Sequence };
         _rejectedOnly.Enqueue(id.Client);
         // Its next command is told that its predecessor is unknown, as it would be after a failover.
-        if (_rejectedOnly.Count <= RejectedClientsMax) return;
+        if (_rejectedOnly.Count <= RejectedClientsMax)
+            return;
         var first = _rejectedOnly.Dequeue();
-        if (_clients.GetValueOrDefault(first) is { Commands.Count: 0, LowWater: 0 }) _clients.Remove(first);
+        if (_clients.GetValueOrDefault(first) is { Commands.Count: 0, LowWater: 0 })
+            _clients.Remove(first);
     }
 
     public void NoteExecuted(CommandId id, long seq, int count, long atUnixMs, uint mark = 0)
     {
-        if (!_clients.TryGetValue(id.Client, out var client)) client = _clients[id.Client] = new Client(id.Client);
+        if (!_clients.TryGetValue(id.Client, out var client))
+            client = _clients[id.Client] = new Client(id.Client);
         Count += client.Insert(new ExecutedCommand(id.Sequence, seq, count, mark));
         client.HandledUpTo = Math.Max(client.HandledUpTo, id.Sequence);
         client.LastUnixMs = Math.Max(client.LastUnixMs, atUnixMs);
-        if (client.Place.List is not null) _byUse.Remove(client.Place);
+        if (client.Place.List is not null)
+            _byUse.Remove(client.Place);
         _byUse.AddLast(client.Place);
-        while (Count > PerEntityMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RetriedWithinMs) ForgetLongestIdle();
+        while (Count > PerEntityMax && atUnixMs - _byUse.First!.Value.LastUnixMs > RetriedWithinMs)
+            ForgetLongestIdle();
     }
 
     /// <summary>Forgets the fingerprint of an event's command, from which a deleted text could be guessed.</summary>
@@ -129,7 +140,8 @@ internal sealed class CommandWindow
         {
             var commands = client.Commands;
             var old = 0;
-            while (old < commands.Count - 1 && commands[old].Seq <= seq) client.LowWater = commands[old++].Sequence;
+            while (old < commands.Count - 1 && commands[old].Seq <= seq)
+                client.LowWater = commands[old++].Sequence;
             commands.RemoveRange(0, old);
             Count -= old;
         }
@@ -148,7 +160,8 @@ internal sealed class CommandWindow
         if (_withoutFingerprint is not null)
         {
             foreach (var commands in _byUse.Select(client => client.Commands))
-                for (var i = 0; i < commands.Count; i++) commands[i] = AsRemembered(commands[i]);
+                for (var i = 0; i < commands.Count; i++)
+                    commands[i] = AsRemembered(commands[i]);
             _withoutFingerprint = null;
         }
         return [.. _byUse.Select(c => new ClientCommands(c.Id, c.LowWater, c.LastUnixMs, [.. c.Commands]))];
@@ -159,7 +172,11 @@ internal sealed class CommandWindow
     {
         foreach (var saved in clients)
         {
-            var client = _clients[saved.Client] = new Client(saved.Client) { LowWater = saved.LowWater, LastUnixMs = saved.LastUnixMs };
+            var client = _clients[saved.Client] = new Client(saved.Client)
+            {
+                LowWater = saved.LowWater,
+                LastUnixMs = saved.LastUnixMs,
+            };
             foreach (var command in saved.Commands)
             {
                 Count += client.Insert(command);
@@ -208,9 +225,11 @@ internal sealed class CommandWindow
         public int Insert(ExecutedCommand command)
         {
             var at = IndexOf(command.Sequence);
-            if (at >= 0) return 0;
+            if (at >= 0)
+                return 0;
             Commands.Insert(~at, command);
-            if (Commands.Count <= PerClientMax) return 1;
+            if (Commands.Count <= PerClientMax)
+                return 1;
             LowWater = Math.Max(LowWater, Commands[0].Sequence);
             Commands.RemoveAt(0);
             return 0;
@@ -218,15 +237,20 @@ internal sealed class CommandWindow
 
         private int IndexOf(long sequence)
         {
-            if (Commands.Count == 0 || sequence > Commands[^1].Sequence) return ~Commands.Count; // The usual case: the next one.
-            int low = 0, high = Commands.Count - 1;
+            if (Commands.Count == 0 || sequence > Commands[^1].Sequence)
+                return ~Commands.Count; // The usual case: the next one.
+            int low = 0,
+                high = Commands.Count - 1;
             while (low <= high)
             {
                 var middle = (low + high) >>> 1;
                 var order = Commands[middle].Sequence.CompareTo(sequence);
-                if (order == 0) return middle;
-                if (order < 0) low = middle + 1;
-                else high = middle - 1;
+                if (order == 0)
+                    return middle;
+                if (order < 0)
+                    low = middle + 1;
+                else
+                    high = middle - 1;
             }
             return ~low;
         }

@@ -6,7 +6,9 @@ namespace ActorCluster.Entities;
 /// <summary>What the journal says of an entity's memory. Another node may have taken the entity over without this one knowing.</summary>
 /// <param name="Committed">The entity's newest committed event when the read began.</param>
 /// <param name="Snapshot">Its snapshot at that time.</param>
-internal sealed record Confirmation(long Committed, long Snapshot) : INoSerializationVerificationNeeded, IDeadLetterSuppression
+internal sealed record Confirmation(long Committed, long Snapshot)
+    : INoSerializationVerificationNeeded,
+        IDeadLetterSuppression
 {
     /// <summary>The journal's newest event.</summary>
     public long Highest { get; init; }

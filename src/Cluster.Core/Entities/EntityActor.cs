@@ -98,14 +98,16 @@ internal abstract class EntityActor : PersistentActor
         switch (message)
         {
             case LocateEntity:
-                if (_setup.Batches.Self is { } inbox) Sender.Tell(new EntityLocated(Key), inbox);
+                if (_setup.Batches.Self is { } inbox)
+                    Sender.Tell(new EntityLocated(Key), inbox);
                 return true;
             case StopEntity when _stashed is not null: // A hand-over must not wait for the database.
                 RejectStashed(Moving);
                 Context.Stop(Self);
                 return true;
             case IEntityMessage stashed when _stashed is not null:
-                if (_stashed.Count == PendingMax) return true; // It is sent again.
+                if (_stashed.Count == PendingMax)
+                    return true; // It is sent again.
                 _stashed.Add((stashed, Sender));
                 break;
         }
@@ -124,7 +126,8 @@ internal abstract class EntityActor : PersistentActor
                     Recovered();
                     break;
                 case SnapshotOffer offer:
-                    if (!_memory.TryRestore(offer.Snapshot, offer.Metadata.SequenceNr)) return false;
+                    if (!_memory.TryRestore(offer.Snapshot, offer.Metadata.SequenceNr))
+                        return false;
                     SnapshotSeq = offer.Metadata.SequenceNr;
                     break;
                 case var stored when _state == EntityState.Recovering:
@@ -144,7 +147,8 @@ internal abstract class EntityActor : PersistentActor
 
     protected sealed override void Unhandled(object message)
     {
-        if (message is not SnapshotOffer) base.Unhandled(message);
+        if (message is not SnapshotOffer)
+            base.Unhandled(message);
     }
 
     protected sealed override void OnRecoveryFailure(Exception reason, object? message = null)
@@ -166,8 +170,10 @@ internal abstract class EntityActor : PersistentActor
     protected sealed override void OnPersistFailure(Exception cause, object @event, long sequenceNr)
     {
         // Events are stored as bytes, so an unfit text was written beside them. Calls that only shared its commit are retried.
-        if (StoreErrors.IsUnfitText(cause)) Passivate(Moving, ofText: EntityFailure.OfStore(cause));
-        else Passivate(cause is JournalConflictException ? Moving : EntityFailure.OfStore(cause));
+        if (StoreErrors.IsUnfitText(cause))
+            Passivate(Moving, ofText: EntityFailure.OfStore(cause));
+        else
+            Passivate(cause is JournalConflictException ? Moving : EntityFailure.OfStore(cause));
     }
 
     /// <summary>Its sequence number is used up, so later events would leave a gap.</summary>
@@ -197,19 +203,13 @@ internal abstract class EntityActor : PersistentActor
         }
     }
 
-    protected virtual void OnRecovered()
-    {
-    }
+    protected virtual void OnRecovered() { }
 
     /// <summary>Called for each event, after the replies that waited for it.</summary>
-    protected virtual void OnCommitted(JournalEvent stored, long seq)
-    {
-    }
+    protected virtual void OnCommitted(JournalEvent stored, long seq) { }
 
     /// <summary>The actor serves no more. An override rejects the requests that it has queued.</summary>
-    protected virtual void OnRejecting(EntityFailure why)
-    {
-    }
+    protected virtual void OnRejecting(EntityFailure why) { }
 
     /// <summary>False if the request cannot be taken now; it is then answered with the reason.</summary>
     /// <remarks>
@@ -217,20 +217,27 @@ internal abstract class EntityActor : PersistentActor
     /// </remarks>
     protected bool Admit(EntityRequest request, IActorRef caller)
     {
-        if (request is EntityCall { Trace.Length: > 0 } traced) Outbox.BeginSpan(caller, traced);
-        var why = !IsServing() ? _rejection
+        if (request is EntityCall { Trace.Length: > 0 } traced)
+            Outbox.BeginSpan(caller, traced);
+        var why =
+            !IsServing() ? _rejection
             : _setup.Journal.IsAway() ? new EntityFailure(HostFailure.StoreUnavailable, "The database is unavailable.")
             : _replies.Count >= PendingMax
-                ? new EntityFailure(HostFailure.Busy, $"{Description} has {PendingMax} unanswered calls. Repeat it later.")
+                ? new EntityFailure(
+                    HostFailure.Busy,
+                    $"{Description} has {PendingMax} unanswered calls. Repeat it later."
+                )
             : null;
-        if (why is not null) Outbox.Answer(caller, EntityAnswer.Failed(request.Number, why));
+        if (why is not null)
+            Outbox.Answer(caller, EntityAnswer.Failed(request.Number, why));
         return why is null;
     }
 
     /// <summary>Restarts the entity if its memory is outdated.</summary>
     protected bool IsServing()
     {
-        if (_state == EntityState.Serving && IsOutdated) Leave(Moving);
+        if (_state == EntityState.Serving && IsOutdated)
+            Leave(Moving);
         return _state == EntityState.Serving;
     }
 
@@ -257,7 +264,8 @@ internal abstract class EntityActor : PersistentActor
         switch (message)
         {
             case EntityCallBundle bundle:
-                foreach (var call in bundle.Calls) Handle(call, sender);
+                foreach (var call in bundle.Calls)
+                    Handle(call, sender);
                 break;
             case EntitySubscribe { Stop: true }:
                 Outbox.Unsubscribe(sender);
@@ -282,12 +290,15 @@ internal abstract class EntityActor : PersistentActor
     {
         _stashed = null;
         _replies.Committed(_writingUpTo = LastSequenceNr);
-        if (_state != EntityState.Recovering) return;
+        if (_state != EntityState.Recovering)
+            return;
         _state = EntityState.Serving;
 
         // Otherwise the retention has moved its events into a snapshot since that was looked for.
-        if (_memory.Head == LastSequenceNr) OnRecovered();
-        else Leave(Moving);
+        if (_memory.Head == LastSequenceNr)
+            OnRecovered();
+        else
+            Leave(Moving);
     }
 
     private void EndTurn()
@@ -306,7 +317,8 @@ internal abstract class EntityActor : PersistentActor
             }
         }
 
-        if (_state is EntityState.Stopping or EntityState.Passivating && !IsWriting) Stop();
+        if (_state is EntityState.Stopping or EntityState.Passivating && !IsWriting)
+            Stop();
         Outbox.Flush();
     }
 
@@ -320,17 +332,21 @@ internal abstract class EntityActor : PersistentActor
         {
             _dueSnapshot = null;
             SnapshotSeq = seq;
-            if (due.Content is not null) Save(due.Content);
+            if (due.Content is not null)
+                Save(due.Content);
         }
 
-        if (seq == _writingUpTo) EndTurn();
+        if (seq == _writingUpTo)
+            EndTurn();
     }
 
     private void BeginConfirmation()
     {
-        if (!_replies.TryBeginConfirmation()) return;
+        if (!_replies.TryBeginConfirmation())
+            return;
         var asked = new Confirmation(LastSequenceNr, SnapshotSeq);
-        _setup.Journal.HighestOfAsync(PersistenceId)
+        _setup
+            .Journal.HighestOfAsync(PersistenceId)
             .PipeTo(Self, Self, highest => asked with { Highest = highest }, cause => asked with { Cause = cause });
     }
 
@@ -338,12 +354,16 @@ internal abstract class EntityActor : PersistentActor
     {
         if (read.Cause is { } cause)
         {
-            foreach (var reply in _replies.EndConfirmation()) _replies.Reject(reply, EntityFailure.OfStore(cause));
+            foreach (var reply in _replies.EndConfirmation())
+                _replies.Reject(reply, EntityFailure.OfStore(cause));
         }
         else if (read.HasLostEvents)
         {
-            Leave(Faulted(
-                $"has a snapshot of event {read.Snapshot}, but its journal ends at {read.Highest}: the database has lost events."));
+            Leave(
+                Faulted(
+                    $"has a snapshot of event {read.Snapshot}, but its journal ends at {read.Highest}: the database has lost events."
+                )
+            );
         }
         else if (!read.Confirms(_memory.Head))
         {
@@ -353,7 +373,13 @@ internal abstract class EntityActor : PersistentActor
         {
             // An event that is being written here may as well be another owner's. Then the write fails, and these are rejected.
             foreach (var reply in _replies.EndConfirmation())
-                _replies.AfterCommit(reply with { Seq = Math.Max(reply.Seq, read.Highest), Answer = CurrentAnswerOf(reply) });
+                _replies.AfterCommit(
+                    reply with
+                    {
+                        Seq = Math.Max(reply.Seq, read.Highest),
+                        Answer = CurrentAnswerOf(reply),
+                    }
+                );
         }
 
         BeginConfirmation();
@@ -362,9 +388,13 @@ internal abstract class EntityActor : PersistentActor
     /// <summary>
     /// A caller gives up an early call if its predecessor is answered, so the call must still be early when it is told so.
     /// </summary>
-    private EntityAnswer CurrentAnswerOf(PendingReply reply) => reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
-        ? EntityAnswer.Failed(call.Number, new(HostFailure.Unavailable, $"{Description} got the command before the one that it follows."))
-        : reply.Answer;
+    private EntityAnswer CurrentAnswerOf(PendingReply reply) =>
+        reply.Early is { } call && !_memory.IsEarly(call.Id, call.After)
+            ? EntityAnswer.Failed(
+                call.Number,
+                new(HostFailure.Unavailable, $"{Description} got the command before the one that it follows.")
+            )
+            : reply.Answer;
 
     private void Leave(EntityFailure why)
     {
@@ -387,8 +417,11 @@ internal abstract class EntityActor : PersistentActor
     {
         _replies.RejectUnconfirmed(_rejection!);
         OnRejecting(_rejection!);
-        if (_state == EntityState.Passivating && SnapshotRule.IsWorthwhile(_memory.Head - SnapshotSeq, _memory.Size)
-            && _memory.Save(NowUnixMs) is { } content)
+        if (
+            _state == EntityState.Passivating
+            && SnapshotRule.IsWorthwhile(_memory.Head - SnapshotSeq, _memory.Size)
+            && _memory.Save(NowUnixMs) is { } content
+        )
         {
             Save(content); // The hand-over does not wait for it. If it fails, the next owner replays more.
         }
@@ -400,20 +433,28 @@ internal abstract class EntityActor : PersistentActor
     private void Save(IReplacesOlder content)
     {
         var metadata = new SnapshotMetadata(PersistenceId, LastSequenceNr, _setup.Time.GetUtcNow().UtcDateTime);
-        SnapshotStore.Ask<object>(new SaveSnapshot(metadata, content), s_snapshotSavedWithin).PipeTo(
-            Self, Self, reply => new SnapshotSaved(reply is SaveSnapshotSuccess ? metadata.SequenceNr : 0), _ => new SnapshotSaved(0));
+        SnapshotStore
+            .Ask<object>(new SaveSnapshot(metadata, content), s_snapshotSavedWithin)
+            .PipeTo(
+                Self,
+                Self,
+                reply => new SnapshotSaved(reply is SaveSnapshotSuccess ? metadata.SequenceNr : 0),
+                _ => new SnapshotSaved(0)
+            );
     }
 
     private void RejectStashed(EntityFailure why)
     {
-        foreach (var (message, sender) in _stashed ?? []) Reject(message, sender, why);
+        foreach (var (message, sender) in _stashed ?? [])
+            Reject(message, sender, why);
         _stashed?.Clear();
         Outbox.Flush();
     }
 
     private void Reject(object message, IActorRef sender, EntityFailure why)
     {
-        foreach (var request in EntityRequest.In(message)) Outbox.Answer(sender, EntityAnswer.Failed(request.Number, why));
+        foreach (var request in EntityRequest.In(message))
+            Outbox.Answer(sender, EntityAnswer.Failed(request.Number, why));
     }
 
     private EntityFailure Faulted(string what)

@@ -7,7 +7,13 @@ namespace ActorCluster.Entities;
 
 /// <summary>Sends this node's requests, and retries each until it is answered or its time is up. Thread-safe.</summary>
 /// <remarks>It may be used before the node is a member. Requests then wait, for as long as for any answer.</remarks>
-internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegions regions, ShardRoutes routes, StoreHealth health)
+internal sealed class EntityCalls(
+    INodeView node,
+    CallLimits limits,
+    EntityRegions regions,
+    ShardRoutes routes,
+    StoreHealth health
+)
 {
     private readonly CallTable _calls = new(limits.CallsPerEntityMax, limits.CallsMax);
     private readonly LoadLimit _load = new();
@@ -28,7 +34,8 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
     /// <summary>False if the entities cannot keep up, so that a client's command is to be rejected.</summary>
     public bool TryAdmit()
     {
-        if (_load.Admits(_calls.OfClients - routes.Held)) return true;
+        if (_load.Admits(_calls.OfClients - routes.Held))
+            return true;
         Meters?.Overloaded();
         return false;
     }
@@ -39,10 +46,13 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
     /// <param name="inline">The caller only queues the result, and does so on the thread that brings it.</param>
     /// <exception cref="HostException">There was no answer.</exception>
     public Task<T> CallAsync<T>(EntityCall call, bool ofAClient = false, bool inline = false) =>
-        Spans.AreWanted || Meters?.TimesCalls == true ? MeasureAsync<T>(call, ofAClient, inline) : BeginCall<T>(call, ofAClient, inline);
+        Spans.AreWanted || Meters?.TimesCalls == true
+            ? MeasureAsync<T>(call, ofAClient, inline)
+            : BeginCall<T>(call, ofAClient, inline);
 
     /// <exception cref="HostException">There was no answer.</exception>
-    public Task<T> AskAsync<T>(EntityRequest query) => AskAsync<T>(regions.Of(query.Key), query.Key, query.Number, query);
+    public Task<T> AskAsync<T>(EntityRequest query) =>
+        AskAsync<T>(regions.Of(query.Key), query.Key, query.Number, query);
 
     /// <summary>Asks any sharded actor whose answer is passed to <see cref="Answered(long, object)"/>.</summary>
     /// <exception cref="HostException">There was no answer.</exception>
@@ -58,13 +68,16 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
     {
         if (answer.Failure is { } failure)
         {
-            if (_calls.Find(answer.Number) is { } failed) Failed(failed, failure, nowMs);
+            if (_calls.Find(answer.Number) is { } failed)
+                Failed(failed, failure, nowMs);
             return;
         }
 
-        if (_calls.Remove(answer.Number) is not { } call) return;
+        if (_calls.Remove(answer.Number) is not { } call)
+            return;
         _load.Answered(nowMs - call.SentAtMs);
-        if (call.Via != from) routes.Heard(call.Target, from, nowMs);
+        if (call.Via != from)
+            routes.Heard(call.Target, from, nowMs);
         Measure(call, answer.Result);
         call.Answer(answer.Result!);
     }
@@ -76,13 +89,16 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
         routes.PauseMs = _load.PauseMs(_calls.Count);
         routes.Tick(regions.Inbox is not null && node.MemberWithout(EntityBatch.Capability) is null, nowMs);
         var (again, over) = _calls.Due(nowMs);
-        foreach (var call in again) Send(call, nowMs);
-        foreach (var call in over) GiveUp(call);
+        foreach (var call in again)
+            Send(call, nowMs);
+        foreach (var call in over)
+            GiveUp(call);
     }
 
     public void Close()
     {
-        foreach (var call in _calls.Close()) call.Fail(HostFailure.Unavailable, "This node is stopping; the call may have taken effect.");
+        foreach (var call in _calls.Close())
+            call.Fail(HostFailure.Unavailable, "This node is stopping; the call may have taken effect.");
     }
 
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
@@ -91,21 +107,29 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
         CallSpans.AroundAsync(call, traced => BeginCall<T>(traced, ofAClient, inline), Meters);
 
     private Task<T> BeginCall<T>(EntityCall call, bool ofAClient, bool inline) =>
-        Begin(new PendingCall<T>(call.Number, call.Key, call, inline)
-        {
-            Region = regions.Of(call.Key),
-            GiveUpAtMs = GiveUpAtMs(),
-            IsOfAClient = ofAClient,
-        });
+        Begin(
+            new PendingCall<T>(call.Number, call.Key, call, inline)
+            {
+                Region = regions.Of(call.Key),
+                GiveUpAtMs = GiveUpAtMs(),
+                IsOfAClient = ofAClient,
+            }
+        );
 
     private Task<T> Begin<T>(PendingCall<T> call)
     {
-        if (call.Region is { IsAbsent: true } absent) return Task.FromException<T>(absent.NotHosted());
+        if (call.Region is { IsAbsent: true } absent)
+            return Task.FromException<T>(absent.NotHosted());
         if (!_calls.TryAdd(call))
         {
-            return Task.FromException<T>(_calls.IsClosed
-                ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.")
-                : new HostException(HostFailure.Busy, $"Too many calls to {NameOf(call)} wait for an answer. Repeat it later."));
+            return Task.FromException<T>(
+                _calls.IsClosed
+                    ? new HostException(HostFailure.Unavailable, "This node is stopping; ask another one.")
+                    : new HostException(
+                        HostFailure.Busy,
+                        $"Too many calls to {NameOf(call)} wait for an answer. Repeat it later."
+                    )
+            );
         }
 
         Send(call, NowMs);
@@ -129,9 +153,11 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
 
     private void Measure(PendingCall call, object? result)
     {
-        if (Meters is not { } meters || call.Message is not EntityCall command) return;
+        if (Meters is not { } meters || call.Message is not EntityCall command)
+            return;
         meters.Latencies.Add(Stopwatch.GetElapsedTime(call.Began));
-        if (result is not null) command.Count(result, meters);
+        if (result is not null)
+            command.Count(result, meters);
     }
 
     private void Failed(PendingCall call, EntityFailure failure, long nowMs)
@@ -140,9 +166,11 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
         call.Rejected();
 
         // Busy says that the command had no effect, which does not hold while an earlier copy may be waiting for its commit.
-        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, Unanswered: > 0 }) return;
+        if (failure.Kind == HostFailure.Busy && call is { Message: EntityCall, Unanswered: > 0 })
+            return;
         call.LastFailure = failure;
-        if (failure.Kind == HostFailure.StoreUnavailable) health.Suspect(); // Another node's database is this node's too.
+        if (failure.Kind == HostFailure.StoreUnavailable)
+            health.Suspect(); // Another node's database is this node's too.
         switch (failure.Kind)
         {
             // Its next owner is there already, or its predecessor was on its way.
@@ -150,8 +178,9 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
                 Send(call, nowMs);
                 break;
             case HostFailure.Unavailable or HostFailure.StoreUnavailable:
-            case HostFailure.OutOfOrder when call.Message is EntityCall early
-                && _calls.IsWaiting(early.Key, early.Id with { Sequence = early.After }):
+            case HostFailure.OutOfOrder
+                when call.Message is EntityCall early
+                    && _calls.IsWaiting(early.Key, early.Id with { Sequence = early.After }):
                 break;
             default:
                 _calls.Remove(call.Number)?.Fail(failure.Kind, failure.Text);
@@ -169,7 +198,8 @@ internal sealed class EntityCalls(INodeView node, CallLimits limits, EntityRegio
             return;
         }
 
-        var (kind, why) = call.LastFailure is { } failure ? (failure.Kind, failure.Text)
+        var (kind, why) =
+            call.LastFailure is { } failure ? (failure.Kind, failure.Text)
             : regions.Inbox is null ? (HostFailure.Unavailable, "This node is no member yet.")
             : call.Region?.WithoutHosts() is { } nobody ? (HostFailure.Unavailable, nobody)
             : node.State == HostState.StoreUnavailable ? (HostFailure.StoreUnavailable, "The database is unavailable.")

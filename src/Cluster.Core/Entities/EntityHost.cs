@@ -64,7 +64,8 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     public void Follow(string key, IEntityListener listener)
     {
         _subscriptions.Follow(key, listener, EntityCalls.NowMs);
-        if (_subscriptions.HasDue) Wake();
+        if (_subscriptions.HasDue)
+            Wake();
     }
 
     public void Unfollow(string key, IEntityListener listener)
@@ -90,13 +91,18 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
     /// <summary>Returns whether calls or subscriptions still wait.</summary>
     private bool Tick()
     {
-        if (Interlocked.Exchange(ref _ticking, 1) != 0) return true;
+        if (Interlocked.Exchange(ref _ticking, 1) != 0)
+            return true;
         try
         {
             var now = EntityCalls.NowMs;
             Calls.Tick(now);
-            if (Regions.Inbox is null) return true;
-            _subscriptions.AskSome(Calls.Count > 2 * SubscriptionsPerTick ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
+            if (Regions.Inbox is null)
+                return true;
+            _subscriptions.AskSome(
+                Calls.Count > 2 * SubscriptionsPerTick ? SubscriptionsPerBusyTick : SubscriptionsPerTick,
+                now
+            );
             if (now >= _confirmAtMs)
             {
                 _confirmAtMs = now + ConfirmEveryMs;

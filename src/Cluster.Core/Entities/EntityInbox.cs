@@ -6,7 +6,12 @@ namespace ActorCluster.Entities;
 
 /// <summary>What this node gets from entities, and what other nodes send to the entities that it hosts.</summary>
 internal sealed class EntityInbox(
-    EntityRegions regions, EntityCalls calls, ShardRoutes routes, EntitySubscriptions subscriptions, BatchSender batches)
+    EntityRegions regions,
+    EntityCalls calls,
+    ShardRoutes routes,
+    EntitySubscriptions subscriptions,
+    BatchSender batches
+)
 {
     private ILoggingAdapter? _log;
 
@@ -34,7 +39,8 @@ internal sealed class EntityInbox(
                 Handle(located, PeerOf(sender, context));
                 break;
             case EntitySubscribed subscribed:
-                if (Subscribed(subscribed, from: null, sender) is { } former) context.Unwatch(former);
+                if (Subscribed(subscribed, from: null, sender) is { } former)
+                    context.Unwatch(former);
                 context.Watch(sender);
                 break;
             case Terminated gone:
@@ -46,16 +52,19 @@ internal sealed class EntityInbox(
         }
     }
 
-    private PeerNode PeerOf(IActorRef inbox, IActorContext context) => batches.Find(inbox) ?? batches.Add(context.Watch(inbox));
+    private PeerNode PeerOf(IActorRef inbox, IActorContext context) =>
+        batches.Find(inbox) ?? batches.Add(context.Watch(inbox));
 
     private void Deliver(EntityBatch requests, PeerNode from)
     {
         foreach (var item in requests.Items)
         {
-            if (item is not IEntityMessage message) continue;
+            if (item is not IEntityMessage message)
+                continue;
             if (regions.Inbox is not null && regions.Of(message.Key) is { IsRunning: true, Actor: { } region })
                 region.Tell(message, from.Actor);
-            else SendBack(message, from);
+            else
+                SendBack(message, from);
         }
     }
 
@@ -72,7 +81,8 @@ internal sealed class EntityInbox(
         var followsLoss = batch.Number != from.Received + 1;
         from.Received = batch.Number;
         HandleAll(from, batch.Items);
-        if (followsLoss) subscriptions.Gone(from);
+        if (followsLoss)
+            subscriptions.Gone(from);
     }
 
     private void HandleAll(PeerNode from, IReadOnlyList<IWire> items)
@@ -98,13 +108,16 @@ internal sealed class EntityInbox(
         {
             case EntityAnswers answers:
                 var now = EntityCalls.NowMs;
-                foreach (var answer in answers.Items) calls.Answered(answer, from, now);
+                foreach (var answer in answers.Items)
+                    calls.Answered(answer, from, now);
                 break;
             case EntityEvents events:
-                foreach (var listener in subscriptions.Of(events.Key)) listener.Committed(events.Items);
+                foreach (var listener in subscriptions.Of(events.Key))
+                    listener.Committed(events.Items);
                 break;
             case IEntitySignal signal:
-                foreach (var listener in subscriptions.Of(signal.Key)) listener.Signalled(signal);
+                foreach (var listener in subscriptions.Of(signal.Key))
+                    listener.Signalled(signal);
                 break;
             case EntityLocated located when from is not null:
                 routes.Found(located.Key, from, EntityCalls.NowMs);

@@ -34,5 +34,6 @@ internal class EntityJournal
 
     /// <summary>The sequence number of an entity's newest event; 0 for none. Entities that ask at the same time share a query.</summary>
     /// <exception cref="DbException">The database does not answer.</exception>
-    public Task<long> HighestOfAsync(string persistenceId) => _highest.ReadAsync(new QueryKey(persistenceId, 0), CancellationToken.None);
+    public Task<long> HighestOfAsync(string persistenceId) =>
+        _highest.ReadAsync(new QueryKey(persistenceId, 0), CancellationToken.None);
 }

@@ -17,12 +17,13 @@ internal interface IEntityMessage : IWire, IDeadLetterSuppression
 internal abstract record EntityRequest(string Key, long Number) : IEntityMessage
 {
     /// <summary>The requests that a message carries.</summary>
-    public static IReadOnlyList<EntityRequest> In(object message) => message switch
-    {
-        EntityRequest request => [request],
-        EntityCallBundle bundle => bundle.Calls,
-        _ => [],
-    };
+    public static IReadOnlyList<EntityRequest> In(object message) =>
+        message switch
+        {
+            EntityRequest request => [request],
+            EntityCallBundle bundle => bundle.Calls,
+            _ => [],
+        };
 }
 
 /// <summary>A command, which takes effect once however often it is sent.</summary>
@@ -30,7 +31,9 @@ internal abstract record EntityRequest(string Key, long Number) : IEntityMessage
 /// <param name="Number">Unique on the caller's node.</param>
 /// <param name="Id">The idempotency key.</param>
 /// <param name="After">The client's command that the entity must have handled before; 0 for the first, or <see cref="Unordered"/>.</param>
-internal abstract record EntityCall(string Key, long Number, CommandId Id, long After) : EntityRequest(Key, Number), ISized
+internal abstract record EntityCall(string Key, long Number, CommandId Id, long After)
+    : EntityRequest(Key, Number),
+        ISized
 {
     /// <summary>The command follows no other one.</summary>
     public const long Unordered = -1;
@@ -44,9 +47,7 @@ internal abstract record EntityCall(string Key, long Number, CommandId Id, long 
     public abstract int Size { get; }
 
     /// <summary>Counts its result in the metrics of its kind.</summary>
-    public virtual void Count(object result, Meters meters)
-    {
-    }
+    public virtual void Count(object result, Meters meters) { }
 }
 
 /// <summary>Calls to one entity, in their order. A node that does not know it drops it, and each is then retried alone.</summary>

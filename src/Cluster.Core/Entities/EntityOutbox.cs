@@ -23,7 +23,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
         Flush(); // The answer counts the events that wait here.
         _subscribers.RemoveAll(known => known.Node.Equals(node));
         var subscriber = new Subscriber(node, batches.Find(node), time.GetTimestamp());
-        if (subscriber.Peer is null) context.Watch(node);
+        if (subscriber.Peer is null)
+            context.Watch(node);
         _subscribers.Add(subscriber);
         Send(node, subscriber.Peer, answer);
     }
@@ -33,13 +34,15 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
         _subscribers.RemoveAll(known => known.Node.Equals(node));
         context.Unwatch(node);
         // Its request may have overtaken a newer subscription.
-        if (batches.Find(node) is { } peer) batches.Send(peer, new SubscriptionEnded(key));
+        if (batches.Find(node) is { } peer)
+            batches.Send(peer, new SubscriptionEnded(key));
     }
 
     /// <summary>Sends something to all subscribers at once.</summary>
     public void Broadcast(IWire message)
     {
-        foreach (var subscriber in _subscribers) Send(subscriber.Node, subscriber.Peer, message);
+        foreach (var subscriber in _subscribers)
+            Send(subscriber.Node, subscriber.Peer, message);
     }
 
     /// <summary>Traces a call until it is answered.</summary>
@@ -50,7 +53,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
         _spans?.End(caller, answer);
         foreach (var (known, answers) in _answers)
         {
-            if (!known.Equals(caller)) continue;
+            if (!known.Equals(caller))
+                continue;
             answers.Add(answer);
             return;
         }
@@ -59,7 +63,8 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
 
     public void Publish(JournalEvent stored, long seq)
     {
-        if (_subscribers.Count > 0) (_items ??= []).Add(stored.ToItem(seq));
+        if (_subscribers.Count > 0)
+            (_items ??= []).Add(stored.ToItem(seq));
     }
 
     public void Flush()
@@ -67,31 +72,39 @@ internal sealed class EntityOutbox(string key, IActorContext context, BatchSende
         foreach (var (caller, answers) in _answers)
         {
             var peer = batches.Find(caller);
-            foreach (var some in FrameBudget.Split(answers, static answer => answer.Size)) Send(caller, peer, new EntityAnswers(some));
+            foreach (var some in FrameBudget.Split(answers, static answer => answer.Size))
+                Send(caller, peer, new EntityAnswers(some));
         }
         _answers.Clear();
-        if (_items is not { } items) return;
+        if (_items is not { } items)
+            return;
         _items = null;
         for (var i = _subscribers.Count - 1; i >= 0; i--)
-            if (HasLapsed(_subscribers[i])) Unsubscribe(_subscribers[i].Node);
-        foreach (var some in FrameBudget.Split(items, static item => item.Size)) Broadcast(new EntityEvents(key, some));
+            if (HasLapsed(_subscribers[i]))
+                Unsubscribe(_subscribers[i].Node);
+        foreach (var some in FrameBudget.Split(items, static item => item.Size))
+            Broadcast(new EntityEvents(key, some));
     }
 
     /// <summary>The actor has stopped. Subscribers that get no batches watch it.</summary>
     public void Close()
     {
         foreach (var subscriber in _subscribers)
-            if (subscriber.Peer is { } peer) batches.Send(peer, new SubscriptionEnded(key));
+            if (subscriber.Peer is { } peer)
+                batches.Send(peer, new SubscriptionEnded(key));
     }
 
     private bool HasLapsed(Subscriber subscriber) =>
         subscriber.Peer is { IsGone: true }
-            || time.GetElapsedTime(subscriber.Since) > (subscriber.Peer is null ? SubscriptionLasts : BatchedSubscriptionLasts);
+        || time.GetElapsedTime(subscriber.Since)
+            > (subscriber.Peer is null ? SubscriptionLasts : BatchedSubscriptionLasts);
 
     private void Send(IActorRef node, PeerNode? peer, IWire message)
     {
-        if (peer is null) node.Tell(message, context.Self);
-        else batches.Send(peer, message);
+        if (peer is null)
+            node.Tell(message, context.Self);
+        else
+            batches.Send(peer, message);
     }
 
     private readonly record struct Subscriber(IActorRef Node, PeerNode? Peer, long Since);

@@ -27,7 +27,8 @@ internal sealed class EntityRegion(string enabledBy)
     /// <summary>Says so if no member can host its entities; else null.</summary>
     public Func<string?> WithoutHosts { get; set; } = static () => null;
 
-    public HostException NotHosted() => new(HostFailure.NotHosted, $"This server does not host that. Call {enabledBy} inside AddAkka.");
+    public HostException NotHosted() =>
+        new(HostFailure.NotHosted, $"This server does not host that. Call {enabledBy} inside AddAkka.");
 
     /// <summary>The region was started, or started again; null if this node lacks it.</summary>
     public void Connect(IActorRef? region)

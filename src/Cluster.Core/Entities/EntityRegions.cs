@@ -26,7 +26,8 @@ internal sealed class EntityRegions
     {
         foreach (var (has, region) in _regions)
         {
-            if (has(key)) return region;
+            if (has(key))
+                return region;
         }
 
         return null;
@@ -42,6 +43,7 @@ internal sealed class EntityRegions
     /// <inheritdoc cref="Tell(IEntityMessage)" />
     public void Tell(EntityRegion? region, object message)
     {
-        if (Inbox is { } inbox) region?.Actor?.Tell(message, inbox);
+        if (Inbox is { } inbox)
+            region?.Actor?.Tell(message, inbox);
     }
 }

@@ -55,14 +55,17 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
         SubscriberGroup group;
         lock (Lock)
         {
-            if (_isDead) return false;
+            if (_isDead)
+                return false;
             isFirst = _groups.Count == 0;
             group = _groups.Find(known => !known.IsFull) ?? AddGroup();
             group.Add(subscriber);
         }
 
-        if (isFirst) Subscribe();
-        else group.Schedule();
+        if (isFirst)
+            Subscribe();
+        else
+            group.Schedule();
         return true;
     }
 
@@ -76,7 +79,8 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
                 _groupsCopy = [.. _groups];
             }
 
-            if (_groups.Count > 0 || _isDead) return;
+            if (_groups.Count > 0 || _isDead)
+                return;
             _isDead = true;
         }
 
@@ -88,9 +92,11 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
     /// <param name="entities">How many this node follows.</param>
     public virtual void Tick(int entities)
     {
-        lock (Lock) window.Shrink(entities);
+        lock (Lock)
+            window.Shrink(entities);
         var ticks = Interlocked.Increment(ref _ticks);
-        if (ticks % RenewTicks == 0 || (!_isAnswered && BitOperations.IsPow2(ticks))) relays.Subscriptions.Follow(key, this);
+        if (ticks % RenewTicks == 0 || (!_isAnswered && BitOperations.IsPow2(ticks)))
+            relays.Subscriptions.Follow(key, this);
     }
 
     /// <summary>Copies items after a cursor. False if they must be read by <see cref="ReadAsync"/>, or nothing is known yet.</summary>
@@ -124,7 +130,8 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
             var isRenewal = window.IsLive;
             window.Subscribed(head, count);
             Grown();
-            if (isRenewal) return; // What it shows to be missing is told when it was read.
+            if (isRenewal)
+                return; // What it shows to be missing is told when it was read.
         }
 
         WakeAll();
@@ -139,38 +146,37 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
             Received(items);
             Grown();
             _untold += window.Last - before;
-            if (window.Last == before || _isResting) return;
+            if (window.Last == before || _isResting)
+                return;
             _isResting = true;
         }
 
         _ = WakeAndRestAsync();
     }
 
-    public virtual void Signalled(IEntitySignal signal)
-    {
-    }
+    public virtual void Signalled(IEntitySignal signal) { }
 
     /// <summary>An event that committed just before its owner died must not wait for the next one.</summary>
     public void OwnerGone() => Subscribe();
 
     /// <summary>Called under the lock, for items that were just offered to the window.</summary>
-    protected virtual void Received(IReadOnlyList<EntityItem> items)
-    {
-    }
+    protected virtual void Received(IReadOnlyList<EntityItem> items) { }
 
     private void Subscribe()
     {
         _isAnswered = false;
         Volatile.Write(ref _ticks, 0);
         relays.Subscriptions.Follow(key, this);
-        if (_isDead) relays.Subscriptions.Unfollow(key, this); // The last subscriber went meanwhile, and may have come first.
+        if (_isDead)
+            relays.Subscriptions.Unfollow(key, this); // The last subscriber went meanwhile, and may have come first.
     }
 
     /// <summary>Under the lock.</summary>
     private void Grown()
     {
         Volatile.Write(ref _newest, window.Last);
-        if (!window.IsBehind || _isFilling || _isDead) return;
+        if (!window.IsBehind || _isFilling || _isDead)
+            return;
         _isFilling = true;
         _ = Task.Run(FillAsync);
     }
@@ -188,7 +194,8 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
                 _isResting = told > 0;
             }
 
-            if (told == 0) return;
+            if (told == 0)
+                return;
             WakeAll();
             if (told > 1 && _groupsCopy is [{ IsMany: true }, ..] or [_, _, ..])
                 await Task.Delay((int)Math.Min(RestMsMax, (told - 1) * RestMsEach)).ConfigureAwait(false);
@@ -197,7 +204,8 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
 
     private void WakeAll()
     {
-        foreach (var group in _groupsCopy) group.Schedule();
+        foreach (var group in _groupsCopy)
+            group.Schedule();
     }
 
     private SubscriberGroup AddGroup()
@@ -211,7 +219,7 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
     /// <summary>Reads what is missing from the journal, until nothing is.</summary>
     private async Task FillAsync()
     {
-        for (var pauseMs = RetryAfterMs; ;)
+        for (var pauseMs = RetryAfterMs; ; )
         {
             var items = await TryReadMissingAsync().ConfigureAwait(false);
             lock (Lock)
@@ -220,11 +228,13 @@ internal class EntityRelay<TItem>(string key, EntityRelays<TItem> relays, EventW
                 Received(items);
                 Volatile.Write(ref _newest, window.Last);
                 _isFilling = window.IsBehind && !_isDead && !IsOutdated;
-                if (!_isFilling) break;
+                if (!_isFilling)
+                    break;
             }
 
             WakeAll();
-            if (items.Count == 0) await Task.Delay(pauseMs).ConfigureAwait(false);
+            if (items.Count == 0)
+                await Task.Delay(pauseMs).ConfigureAwait(false);
             pauseMs = items.Count == 0 ? Math.Min(2 * pauseMs, RetryAfterMsMax) : RetryAfterMs;
         }
 

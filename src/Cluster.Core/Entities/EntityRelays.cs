@@ -35,7 +35,8 @@ internal abstract class EntityRelays<TItem> : IDisposable
         while (true)
         {
             var relay = Relays.GetOrAdd(key, static (key, relays) => relays.NewRelay(key), this);
-            if (relay.Add(subscriber)) return relay;
+            if (relay.Add(subscriber))
+                return relay;
         }
     }
 
@@ -43,14 +44,16 @@ internal abstract class EntityRelays<TItem> : IDisposable
     /// <exception cref="InvalidDataException">This release does not know one of them. The message names the fix.</exception>
     public async Task<IReadOnlyList<TItem>?> ReadAsync(string key, long after, int limit)
     {
-        if (after >= long.MaxValue - 1) return []; // The next number would overflow.
+        if (after >= long.MaxValue - 1)
+            return []; // The next number would overflow.
         try
         {
             return await ReadJournalAsync(key, after, limit).ConfigureAwait(false);
         }
         catch (Exception cause)
         {
-            if (_faultsReported.Count < FaultsReportedMax && _faultsReported.TryAdd(cause.Message, 0)) _reportFault(cause.Message);
+            if (_faultsReported.Count < FaultsReportedMax && _faultsReported.TryAdd(cause.Message, 0))
+                _reportFault(cause.Message);
             throw;
         }
     }
@@ -70,7 +73,8 @@ internal abstract class EntityRelays<TItem> : IDisposable
     /// <param name="after">The sequence number before the first event.</param>
     /// <param name="limit">At most so many events.</param>
     /// <param name="head">The newest event that the entity has named to the reader. The page must not end before it.</param>
-    public virtual Task<IReadOnlyList<TItem>?> PageAsync(string key, long after, int limit, long head) => ReadAsync(key, after, limit);
+    public virtual Task<IReadOnlyList<TItem>?> PageAsync(string key, long after, int limit, long head) =>
+        ReadAsync(key, after, limit);
 
     /// <summary>Asks the entity where its whole stream ends.</summary>
     /// <exception cref="HostException">There was no answer.</exception>
@@ -91,7 +95,8 @@ internal abstract class EntityRelays<TItem> : IDisposable
     protected virtual void Tick()
     {
         var count = Relays.Count;
-        foreach (var (_, relay) in Relays) relay.Tick(count);
+        foreach (var (_, relay) in Relays)
+            relay.Tick(count);
     }
 
     private void OutdateAll()

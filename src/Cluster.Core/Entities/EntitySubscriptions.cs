@@ -28,12 +28,18 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
     /// <summary>Some wait for <see cref="AskSome"/>.</summary>
     public bool HasDue
     {
-        get { lock (_lock) return _due.Count > 0; }
+        get
+        {
+            lock (_lock)
+                return _due.Count > 0;
+        }
     }
 
     private double RenewAfterMs =>
-        Math.Min(_entities.Count * RenewMsPerEntity, Math.Min(RenewAfterMax.TotalMilliseconds, passivateAfter.TotalMilliseconds / 2))
-            - RelayMs;
+        Math.Min(
+            _entities.Count * RenewMsPerEntity,
+            Math.Min(RenewAfterMax.TotalMilliseconds, passivateAfter.TotalMilliseconds / 2)
+        ) - RelayMs;
 
     /// <inheritdoc cref="IEntitySubscriptions.Follow" path="/summary" />
     public void Follow(string key, IEntityListener listener, long nowMs)
@@ -41,21 +47,33 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         Subscription? subscription;
         lock (_lock)
         {
-            if (!_entities.TryGetValue(key, out subscription)) _entities[key] = subscription = new Subscription(key);
+            if (!_entities.TryGetValue(key, out subscription))
+                _entities[key] = subscription = new Subscription(key);
             if (!subscription.Listeners.Contains(listener))
             {
                 subscription.Listeners = subscription.Listeners.Add(listener);
             }
             else if (routes.UsesBatches && !listener.ReportsUsers)
             {
-                if (subscription.Peer is null || !subscription.IsAnswered || nowMs - subscription.AskedAtMs >= RenewAfterMs)
+                if (
+                    subscription.Peer is null
+                    || !subscription.IsAnswered
+                    || nowMs - subscription.AskedAtMs >= RenewAfterMs
+                )
                     Enqueue(subscription);
                 return;
             }
             (subscription.AskedAtMs, subscription.IsAnswered) = (nowMs, false);
         }
-        if (routes.TrySend(new EntitySubscribe(key) { Attending = listener.Attending, Watching = listener.Watching }, nowMs)) return;
-        lock (_lock) Enqueue(subscription);
+        if (
+            routes.TrySend(
+                new EntitySubscribe(key) { Attending = listener.Attending, Watching = listener.Watching },
+                nowMs
+            )
+        )
+            return;
+        lock (_lock)
+            Enqueue(subscription);
     }
 
     /// <summary>Returns the entity's actor where that is to be told itself that nobody follows it any more.</summary>
@@ -64,20 +82,25 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         Subscription? subscription;
         lock (_lock)
         {
-            if (!_entities.TryGetValue(key, out subscription)) return null;
+            if (!_entities.TryGetValue(key, out subscription))
+                return null;
             subscription.Listeners = subscription.Listeners.Remove(listener);
-            if (subscription.Listeners.Length > 0) return null;
+            if (subscription.Listeners.Length > 0)
+                return null;
             _entities.Remove(key);
             subscription.IsDue = false;
-            if (subscription.Owner is not null) _owners.Remove(subscription.Owner);
+            if (subscription.Owner is not null)
+                _owners.Remove(subscription.Owner);
         }
-        if (subscription.Peer is not null) routes.TrySend(new EntitySubscribe(key, Stop: true), nowMs);
+        if (subscription.Peer is not null)
+            routes.TrySend(new EntitySubscribe(key, Stop: true), nowMs);
         return subscription.Owner;
     }
 
     public ImmutableArray<IEntityListener> Of(string key)
     {
-        lock (_lock) return _entities.TryGetValue(key, out var subscription) ? subscription.Listeners : [];
+        lock (_lock)
+            return _entities.TryGetValue(key, out var subscription) ? subscription.Listeners : [];
     }
 
     /// <summary>
@@ -89,13 +112,22 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         ImmutableArray<IEntityListener> listeners;
         lock (_lock)
         {
-            if (!_entities.TryGetValue(answer.Key, out var subscription)) return null;
+            if (!_entities.TryGetValue(answer.Key, out var subscription))
+                return null;
             former = subscription.Owner is { } known && !known.Equals(owner) ? known : null;
-            if (former is not null) _owners.Remove(former);
-            if (owner is not null) _owners[owner] = subscription;
-            (subscription.Owner, subscription.Peer, subscription.IsAnswered, listeners) = (owner, peer, true, subscription.Listeners);
+            if (former is not null)
+                _owners.Remove(former);
+            if (owner is not null)
+                _owners[owner] = subscription;
+            (subscription.Owner, subscription.Peer, subscription.IsAnswered, listeners) = (
+                owner,
+                peer,
+                true,
+                subscription.Listeners
+            );
         }
-        foreach (var listener in listeners) listener.Subscribed(answer.Head, answer.Count);
+        foreach (var listener in listeners)
+            listener.Subscribed(answer.Head, answer.Count);
         return former;
     }
 
@@ -107,19 +139,22 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         Lose(() => _entities.TryGetValue(key, out var subscription) && subscription.Peer == peer ? [subscription] : []);
 
     /// <summary>A node has ended, or one of its batches is lost.</summary>
-    public void Gone(PeerNode peer) => Lose(() => [.. _entities.Values.Where(subscription => subscription.Peer == peer)]);
+    public void Gone(PeerNode peer) =>
+        Lose(() => [.. _entities.Values.Where(subscription => subscription.Peer == peer)]);
 
     /// <summary>The entity's subscription if it waits in the queue, from which it is taken.</summary>
     public EntitySubscribe? TakeDue(string key, long nowMs)
     {
-        lock (_lock) return _entities.TryGetValue(key, out var subscription) ? Take(subscription, nowMs) : null;
+        lock (_lock)
+            return _entities.TryGetValue(key, out var subscription) ? Take(subscription, nowMs) : null;
     }
 
     /// <summary>Asks at most so many entities of the queue.</summary>
     public void AskSome(int most, long nowMs)
     {
         int left;
-        lock (_lock) left = _due.Count;
+        lock (_lock)
+            left = _due.Count;
         for (; left > 0 && most > 0; left--)
         {
             Subscription? subscription;
@@ -127,26 +162,33 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
             bool wasUnanswered;
             lock (_lock)
             {
-                if (!_due.TryDequeue(out subscription)) return;
+                if (!_due.TryDequeue(out subscription))
+                    return;
                 wasUnanswered = !subscription.IsAnswered && nowMs - subscription.AskedAtMs >= UnansweredAfterMs;
                 listen = Take(subscription, nowMs);
             }
-            if (listen is null) continue;
-            if (routes.TrySend(listen, nowMs, wasUnanswered)) most--;
-            else lock (_lock) Enqueue(subscription);
+            if (listen is null)
+                continue;
+            if (routes.TrySend(listen, nowMs, wasUnanswered))
+                most--;
+            else
+                lock (_lock)
+                    Enqueue(subscription);
         }
     }
 
     private static EntitySubscribe? Take(Subscription subscription, long nowMs)
     {
-        if (!subscription.IsDue) return null;
+        if (!subscription.IsDue)
+            return null;
         (subscription.IsDue, subscription.IsAnswered, subscription.AskedAtMs) = (false, false, nowMs);
         return new EntitySubscribe(subscription.Key);
     }
 
     private void Enqueue(Subscription subscription)
     {
-        if (subscription.IsDue || subscription.Listeners.IsEmpty) return;
+        if (subscription.IsDue || subscription.Listeners.IsEmpty)
+            return;
         subscription.IsDue = true;
         _due.Enqueue(subscription);
     }
@@ -157,9 +199,11 @@ internal sealed class EntitySubscriptions(ShardRoutes routes, TimeSpan passivate
         lock (_lock)
         {
             lost = find();
-            foreach (var subscription in lost) (subscription.Owner, subscription.Peer) = (null, null);
+            foreach (var subscription in lost)
+                (subscription.Owner, subscription.Peer) = (null, null);
         }
-        foreach (var listener in lost.SelectMany(subscription => subscription.Listeners)) listener.OwnerGone();
+        foreach (var listener in lost.SelectMany(subscription => subscription.Listeners))
+            listener.OwnerGone();
     }
 
     private sealed class Subscription(string key)

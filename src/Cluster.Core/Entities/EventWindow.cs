@@ -34,7 +34,8 @@ internal class EventWindow<TItem>
     /// <inheritdoc cref="IEntityListener.Subscribed" />
     public virtual void Subscribed(long head, int count)
     {
-        if (!IsLive) Last = head;
+        if (!IsLive)
+            Last = head;
         IsLive = true;
         _head = Math.Max(_head, head);
     }
@@ -42,7 +43,8 @@ internal class EventWindow<TItem>
     /// <inheritdoc cref="IEntityListener.Committed" />
     public void Committed(IReadOnlyList<EntityItem> items)
     {
-        if (!IsLive) return; // The answer to the subscription tells where to begin.
+        if (!IsLive)
+            return; // The answer to the subscription tells where to begin.
         _head = Math.Max(_head, items[^1].Seq);
         Filled(items);
     }
@@ -52,21 +54,25 @@ internal class EventWindow<TItem>
     {
         for (var i = 0; i < items.Count; i++)
         {
-            if (items[i].Seq != Last + 1) continue;
+            if (items[i].Seq != Last + 1)
+                continue;
             var item = (TItem)items[i];
             Items.Add(item);
             Last = item.Seq;
             Appended(item);
         }
 
-        if (Items.Count > WindowMax) Items.RemoveRange(0, Items.Count - WindowMax + (WindowMax / 8));
+        if (Items.Count > WindowMax)
+            Items.RemoveRange(0, Items.Count - WindowMax + (WindowMax / 8));
     }
 
     /// <summary>Copies items after a cursor; false when the window begins later than that.</summary>
     public bool TryRead(long after, List<TItem> into, int max)
     {
-        if (!IsLive || after < Before) return false;
-        if (after >= Last) return true; // Whatever a client claims to have seen, there is nothing after it.
+        if (!IsLive || after < Before)
+            return false;
+        if (after >= Last)
+            return true; // Whatever a client claims to have seen, there is nothing after it.
         var first = (int)(after - Before);
         into.AddRange(CollectionsMarshal.AsSpan(Items).Slice(first, Math.Clamp(max, 0, Items.Count - first)));
         return true;
@@ -76,14 +82,17 @@ internal class EventWindow<TItem>
     /// <param name="entities">How many the node follows.</param>
     public void Shrink(int entities)
     {
-        var kept = Math.Max(Math.Clamp(ItemsOfAllEntities / Math.Max(1, entities), WindowMin, WindowMax), Last - _lastAtShrink);
+        var kept = Math.Max(
+            Math.Clamp(ItemsOfAllEntities / Math.Max(1, entities), WindowMin, WindowMax),
+            Last - _lastAtShrink
+        );
         _lastAtShrink = Last;
-        if (Items.Count <= kept) return;
+        if (Items.Count <= kept)
+            return;
         Items.RemoveRange(0, Items.Count - (int)kept);
-        if (Items.Capacity > 4 * kept) Items.TrimExcess();
+        if (Items.Capacity > 4 * kept)
+            Items.TrimExcess();
     }
 
-    protected virtual void Appended(TItem item)
-    {
-    }
+    protected virtual void Appended(TItem item) { }
 }

@@ -47,7 +47,8 @@ internal static class FrameBudget
             }
             bytes += size;
         }
-        if (entries.Count > 0) yield return first == 0 ? entries : entries[first..];
+        if (entries.Count > 0)
+            yield return first == 0 ? entries : entries[first..];
     }
 }
 

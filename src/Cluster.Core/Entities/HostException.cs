@@ -39,7 +39,8 @@ internal enum HostFailure
 }
 
 /// <summary>There was no answer.</summary>
-internal sealed class HostException(HostFailure kind, string message, Exception? cause = null) : Exception(message, cause)
+internal sealed class HostException(HostFailure kind, string message, Exception? cause = null)
+    : Exception(message, cause)
 {
     public HostFailure Kind { get; } = kind;
 
@@ -51,15 +52,18 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
 
     /// <summary>The message without the paths, keys and commands that are for the operator.</summary>
     public string ForClients =>
-        FileStore is null ? Message : $"The file store '{FileStore}' is unavailable. The server's diagnostics have the cause.";
+        FileStore is null
+            ? Message
+            : $"The file store '{FileStore}' is unavailable. The server's diagnostics have the cause.";
 
     public static HostException OfFileStore(string store, string message, bool isOfOneObject = false) =>
         new(HostFailure.StoreUnavailable, message) { FileStore = store, IsOfOneObject = isOfOneObject };
 
     /// <summary>For an error of the database: final where a retry cannot help.</summary>
-    public static HostException OfStore(Exception cause) => StoreErrors.Permanent(cause) is { } why
-        ? new HostException(HostFailure.Faulted, why, cause)
-        : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}", cause);
+    public static HostException OfStore(Exception cause) =>
+        StoreErrors.Permanent(cause) is { } why
+            ? new HostException(HostFailure.Faulted, why, cause)
+            : new HostException(HostFailure.StoreUnavailable, $"The database is unavailable: {cause.Message}", cause);
 
     /// <summary>Runs work on the database, and throws its failures as this exception.</summary>
     public static async Task<T> OfStoreAsync<T>(Func<Task<T>> work)
@@ -69,7 +73,13 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
             return await work().ConfigureAwait(false);
         }
         catch (Exception cause)
-            when (cause is DbException or IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
+            when (cause
+                    is DbException
+                        or IOException
+                        or TimeoutException
+                        or OperationCanceledException
+                        or ObjectDisposedException
+            )
         {
             throw OfStore(cause);
         }
@@ -85,7 +95,10 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
         }
         catch (HostException failure)
         {
-            return new ProbeFailure($"its rooms do not answer yet: {failure.Message}", failure.Kind == HostFailure.StoreUnavailable);
+            return new ProbeFailure(
+                $"its rooms do not answer yet: {failure.Message}",
+                failure.Kind == HostFailure.StoreUnavailable
+            );
         }
     }
 
@@ -95,6 +108,11 @@ internal sealed class HostException(HostFailure kind, string message, Exception?
 
     /// <summary>The same command may be sent again.</summary>
     public bool IsRetryable =>
-        Kind is HostFailure.Busy or HostFailure.Unavailable or HostFailure.StoreUnavailable or HostFailure.Timeout or HostFailure.OutOfOrder
-            or HostFailure.NotStarted;
+        Kind
+            is HostFailure.Busy
+                or HostFailure.Unavailable
+                or HostFailure.StoreUnavailable
+                or HostFailure.Timeout
+                or HostFailure.OutOfOrder
+                or HostFailure.NotStarted;
 }

@@ -41,6 +41,8 @@ internal abstract record JournalEvent : IWire, IFollowsOn, IWritesBeside, IMayBe
 
     /// <summary>For a row that is no event or snapshot of the expected kind.</summary>
     public static InvalidDataException Unknown(object row) =>
-        new((row as UnknownWire)?.Fault
-            ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' is of a newer release; update this node.");
+        new(
+            (row as UnknownWire)?.Fault
+                ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' is of a newer release; update this node."
+        );
 }

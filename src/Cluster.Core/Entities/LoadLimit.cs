@@ -27,7 +27,8 @@ internal sealed class LoadLimit
 
     public void Answered(long tookMs)
     {
-        lock (_lock) (_answers, _tookMs, _slow) = (_answers + 1, _tookMs + tookMs, _slow + (tookMs > SlowMs ? 1 : 0));
+        lock (_lock)
+            (_answers, _tookMs, _slow) = (_answers + 1, _tookMs + tookMs, _slow + (tookMs > SlowMs ? 1 : 0));
     }
 
     /// <summary>How long to wait for an answer before a call is retried, beside so many others.</summary>
@@ -35,7 +36,8 @@ internal sealed class LoadLimit
 
     public bool Admits(int waiting)
     {
-        if (waiting < _waitingMax) return true;
+        if (waiting < _waitingMax)
+            return true;
         _hasRejected = true;
         return false;
     }
@@ -44,7 +46,8 @@ internal sealed class LoadLimit
     {
         lock (_lock)
         {
-            if (nowMs - _beganMs < IntervalMs) return;
+            if (nowMs - _beganMs < IntervalMs)
+                return;
             _slowIntervals = 2 * _slow > _answers ? _slowIntervals + 1 : 0;
             // Once it limits, answers are quick again, so it goes on for as long as there is something to reject.
             var limits = _slowIntervals >= 2 || (_hasRejected && _answers > 0);

@@ -78,8 +78,9 @@ internal sealed class PendingCall<T>(long number, string target, object message,
     : PendingCall(number, target, message)
 {
     // An application's code must not run on the actor that answers.
-    private readonly TaskCompletionSource<T> _source =
-        new(continuesInline ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<T> _source = new(
+        continuesInline ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously
+    );
 
     public Task<T> Task => _source.Task;
 

@@ -25,8 +25,10 @@ internal sealed class PendingReplies(EntityOutbox outbox)
 
     public void AfterCommit(in PendingReply reply)
     {
-        if (reply.Seq <= _committed) outbox.Answer(reply.Caller, reply.Answer);
-        else _uncommitted.Enqueue(reply);
+        if (reply.Seq <= _committed)
+            outbox.Answer(reply.Caller, reply.Answer);
+        else
+            _uncommitted.Enqueue(reply);
     }
 
     public void AfterConfirmation(in PendingReply reply) => (_unconfirmed ??= []).Add(reply);
@@ -44,7 +46,8 @@ internal sealed class PendingReplies(EntityOutbox outbox)
     /// <summary>True if the journal is to be read now. That read confirms only the replies that came before it.</summary>
     public bool TryBeginConfirmation()
     {
-        if (_confirming is not null || _unconfirmed is null) return false;
+        if (_confirming is not null || _unconfirmed is null)
+            return false;
         _confirming = _unconfirmed;
         _unconfirmed = null;
         return true;
@@ -60,7 +63,8 @@ internal sealed class PendingReplies(EntityOutbox outbox)
 
     public void RejectUnconfirmed(EntityFailure why)
     {
-        foreach (var reply in EndConfirmation().Concat(_unconfirmed ?? [])) Reject(reply, why);
+        foreach (var reply in EndConfirmation().Concat(_unconfirmed ?? []))
+            Reject(reply, why);
         _unconfirmed = null;
     }
 
@@ -68,7 +72,8 @@ internal sealed class PendingReplies(EntityOutbox outbox)
     /// <param name="ofText">For those that write text, if the database has rejected one.</param>
     public void RejectAll(EntityFailure why, EntityFailure? ofText = null)
     {
-        while (_uncommitted.TryDequeue(out var reply)) Reject(reply, reply.WritesText ? ofText ?? why : why);
+        while (_uncommitted.TryDequeue(out var reply))
+            Reject(reply, reply.WritesText ? ofText ?? why : why);
         RejectUnconfirmed(why);
     }
 

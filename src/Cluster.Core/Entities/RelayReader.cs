@@ -8,7 +8,9 @@ namespace ActorCluster.Entities;
 /// <param name="relays">Of its family.</param>
 /// <param name="key">The entity's.</param>
 /// <param name="after">The sequence number before the first event; null for what commits from now on.</param>
-internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key, long? after) : IRelaySubscriber, IDisposable
+internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key, long? after)
+    : IRelaySubscriber,
+        IDisposable
     where TItem : EntityItem
 {
     private const int PageItems = 100;
@@ -32,14 +34,16 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
             var relay = relays.Subscribe(key, this);
             try
             {
-                await foreach (var item in ReadUntilOutdatedAsync(relay, cancel).ConfigureAwait(false)) yield return item;
+                await foreach (var item in ReadUntilOutdatedAsync(relay, cancel).ConfigureAwait(false))
+                    yield return item;
             }
             finally
             {
                 relay.Remove(this);
             }
 
-            if (Cursor is { } cursor) Cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
+            if (Cursor is { } cursor)
+                Cursor = await RewindAsync(cursor, cancel).ConfigureAwait(false);
             _at = 0;
         }
     }
@@ -59,7 +63,9 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
     public void Dispose() => _changed.Dispose();
 
     private async IAsyncEnumerable<TItem> ReadUntilOutdatedAsync(
-        EntityRelay<TItem> relay, [EnumeratorCancellation] CancellationToken cancel)
+        EntityRelay<TItem> relay,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var items = new List<TItem>();
         while (!relay.IsOutdated)
@@ -70,22 +76,30 @@ internal sealed class RelayReader<TItem>(EntityRelays<TItem> relays, string key,
             Cursor ??= last;
             if (!isHere && last is not null)
             {
-                if (await relay.ReadAsync(Cursor!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false) is not { } read)
+                if (
+                    await relay.ReadAsync(Cursor!.Value, PageItems).WaitAsync(cancel).ConfigureAwait(false)
+                    is not { } read
+                )
                     await Task.Delay(ReadAgainAfterMs, cancel).ConfigureAwait(false);
-                else if (read.Count > 0) items.AddRange(read);
-                else if (!relay.IsOutdated) Cursor = last; // The retention has removed all that lay between.
+                else if (read.Count > 0)
+                    items.AddRange(read);
+                else if (!relay.IsOutdated)
+                    Cursor = last; // The retention has removed all that lay between.
             }
 
             foreach (var item in items)
             {
-                if (relay.IsOutdated) yield break;
-                if (relay.Revision != revision) break; // The caller may take long for each item, so the rest is read again.
+                if (relay.IsOutdated)
+                    yield break;
+                if (relay.Revision != revision)
+                    break; // The caller may take long for each item, so the rest is read again.
                 yield return item;
                 Cursor = item.Seq;
                 _at = item.AtUnixMs;
             }
 
-            if (items.Count == 0 && (isHere || last is null)) await _changed.WaitAsync(cancel).ConfigureAwait(false);
+            if (items.Count == 0 && (isHere || last is null))
+                await _changed.WaitAsync(cancel).ConfigureAwait(false);
         }
     }
 

@@ -36,9 +36,11 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         var message = (IEntityMessage)call.Message;
         lock (_lock)
         {
-            if (call.IsHeld) return;
+            if (call.IsHeld)
+                return;
             var shard = ShardOf(message.Key);
-            if (call.Via is not null && shard?.Home == call.Via) shard.Home = null; // It went unanswered there.
+            if (call.Via is not null && shard?.Home == call.Via)
+                shard.Home = null; // It went unanswered there.
             if (shard is not { Home: null })
             {
                 Dispatch(call, shard?.Home, nowMs);
@@ -59,9 +61,12 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         lock (_lock)
         {
             var shard = ShardOf(message.Key);
-            if (wasUnanswered) shard?.Home = null;
-            if (shard is { Home: null }) Seek(shard, message.Key, nowMs);
-            else outbox.Add(message, shard?.Home);
+            if (wasUnanswered)
+                shard?.Home = null;
+            if (shard is { Home: null })
+                Seek(shard, message.Key, nowMs);
+            else
+                outbox.Add(message, shard?.Home);
             return shard is not { Home: null };
         }
     }
@@ -71,7 +76,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     {
         lock (_lock)
         {
-            if (ShardOf(key) is not { Home: null } shard || home.IsGone) return;
+            if (ShardOf(key) is not { Home: null } shard || home.IsGone)
+                return;
             shard.Home = home;
             Release(shard, nowMs);
         }
@@ -83,7 +89,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     {
         lock (_lock)
         {
-            if (ShardOf(key) is not { Home: { } former } shard || former == from) return;
+            if (ShardOf(key) is not { Home: { } former } shard || former == from)
+                return;
             _sought.Add(shard);
             (shard.Home, shard.AskAtMs, shard.PauseMs) = (null, nowMs + (2 * AskAgainMs), AskAgainMs);
             outbox.Add(new LocateEntity(key), former);
@@ -95,8 +102,10 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     {
         lock (_lock)
         {
-            foreach (var shard in _shards.Values.Where(shard => shard.Home == node)) shard.Home = null;
-            foreach (var shard in _sought) (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
+            foreach (var shard in _shards.Values.Where(shard => shard.Home == node))
+                shard.Home = null;
+            foreach (var shard in _sought)
+                (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
         }
     }
 
@@ -108,24 +117,32 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         {
             _usesBatches = usesBatches;
             Held = _sought.Sum(shard => shard.Held.Count);
-            if (_sought.Count == 0 && usesBatches) return;
+            if (_sought.Count == 0 && usesBatches)
+                return;
             foreach (var shard in _sought.ToList())
             {
                 shard.Held.RemoveAll(call => call.HasEnded);
-                if (!usesBatches) Release(shard, nowMs);
-                else if (shard.Held.Count > 0) Seek(shard, shard.Held[0].Target, nowMs);
+                if (!usesBatches)
+                    Release(shard, nowMs);
+                else if (shard.Held.Count > 0)
+                    Seek(shard, shard.Held[0].Target, nowMs);
             }
-            if (!usesBatches) _shards.Clear();
+            if (!usesBatches)
+                _shards.Clear();
         }
     }
 
     private Shard? ShardOf(string key) =>
-        _usesBatches && shardOf(key) is { } name ? CollectionsMarshal.GetValueRefOrAddDefault(_shards, name, out _) ??= new Shard() : null;
+        _usesBatches && shardOf(key) is { } name
+            ? CollectionsMarshal.GetValueRefOrAddDefault(_shards, name, out _) ??= new Shard()
+            : null;
 
     private void Seek(Shard shard, string key, long nowMs)
     {
-        if (_sought.Add(shard)) (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
-        if (nowMs < shard.AskAtMs) return;
+        if (_sought.Add(shard))
+            (shard.AskAtMs, shard.PauseMs) = (0, AskAgainMs);
+        if (nowMs < shard.AskAtMs)
+            return;
         (shard.AskAtMs, shard.PauseMs) = (nowMs + shard.PauseMs, Math.Min(2 * shard.PauseMs, AskAgainMsMax));
         outbox.Add(new LocateEntity(key));
     }
@@ -136,7 +153,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         shard.Held.Sort(static (one, other) => one.Number.CompareTo(other.Number));
         foreach (var call in shard.Held.Where(call => !call.HasEnded))
         {
-            if (Ahead(call.Target) is { } first) outbox.Add(first, shard.Home);
+            if (Ahead(call.Target) is { } first)
+                outbox.Add(first, shard.Home);
             Dispatch(call, shard.Home, nowMs);
         }
         shard.Held = [];

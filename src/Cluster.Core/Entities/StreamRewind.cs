@@ -1,4 +1,3 @@
-
 namespace ActorCluster.Entities;
 
 /// <summary>The part of an entity's stream that a reader may have.</summary>
@@ -21,16 +20,21 @@ internal static class StreamRewind
     /// <param name="timeOf">Reads the time of an event; null for one that is not kept.</param>
     public static async Task<long> FindAsync(long after, long at, StreamBounds bounds, Func<long, Task<long?>> timeOf)
     {
-        if (at == 0 || after < bounds.First) return Math.Min(after, bounds.Head);
-        if (after == bounds.Head && at == bounds.HeadAt) return after;
-        if (after <= bounds.Head && (await timeOf(after).ConfigureAwait(false) ?? at) == at) return after;
+        if (at == 0 || after < bounds.First)
+            return Math.Min(after, bounds.Head);
+        if (after == bounds.Head && at == bounds.HeadAt)
+            return after;
+        if (after <= bounds.Head && (await timeOf(after).ConfigureAwait(false) ?? at) == at)
+            return after;
 
         var shared = bounds.First - 1;
-        for (var last = Math.Min(after - 1, bounds.Head); shared < last;)
+        for (var last = Math.Min(after - 1, bounds.Head); shared < last; )
         {
             var middle = shared + ((last - shared + 1) / 2);
-            if (await timeOf(middle).ConfigureAwait(false) > at) last = middle - 1;
-            else shared = middle;
+            if (await timeOf(middle).ConfigureAwait(false) > at)
+                last = middle - 1;
+            else
+                shared = middle;
         }
 
         return shared;

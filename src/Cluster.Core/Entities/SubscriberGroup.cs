@@ -34,7 +34,8 @@ internal sealed class SubscriberGroup(IEntityListener relay) : IThreadPoolWorkIt
     {
         var before = _subscribers;
         var at = Array.IndexOf(before, subscriber);
-        if (at < 0) return false;
+        if (at < 0)
+            return false;
         _subscribers = [.. before.AsSpan(0, at), .. before.AsSpan(at + 1)];
         return true;
     }
@@ -48,6 +49,7 @@ internal sealed class SubscriberGroup(IEntityListener relay) : IThreadPoolWorkIt
     void IThreadPoolWorkItem.Execute()
     {
         Interlocked.Exchange(ref _isScheduled, 0); // First: what comes while the subscribers read wakes them again.
-        foreach (var subscriber in _subscribers) subscriber.Changed(relay);
+        foreach (var subscriber in _subscribers)
+            subscriber.Changed(relay);
     }
 }

@@ -45,7 +45,8 @@ internal sealed class FeedBacklog(int concurrency)
     {
         get
         {
-            lock (_gate) return _lanes.Count == 0;
+            lock (_gate)
+                return _lanes.Count == 0;
         }
     }
 
@@ -54,7 +55,8 @@ internal sealed class FeedBacklog(int concurrency)
     {
         get
         {
-            lock (_gate) return _lanes.Count >= RoomsMax;
+            lock (_gate)
+                return _lanes.Count >= RoomsMax;
         }
     }
 
@@ -63,7 +65,8 @@ internal sealed class FeedBacklog(int concurrency)
     {
         get
         {
-            lock (_gate) return _lanes.Count < RoomsMax && (_ready.Count == 0 || _slots < FeedReader.RowsMax);
+            lock (_gate)
+                return _lanes.Count < RoomsMax && (_ready.Count == 0 || _slots < FeedReader.RowsMax);
         }
     }
 
@@ -73,7 +76,8 @@ internal sealed class FeedBacklog(int concurrency)
     public List<FeedTurn> Heads()
     {
         List<FeedTurn> heads;
-        lock (_gate) heads = [.. _lanes.Values.Select(lane => lane.Turn)];
+        lock (_gate)
+            heads = [.. _lanes.Values.Select(lane => lane.Turn)];
         heads.Sort((one, other) => one.Slot.Position.CompareTo(other.Slot.Position));
         return heads;
     }
@@ -85,9 +89,11 @@ internal sealed class FeedBacklog(int concurrency)
         {
             var isNew = !_lanes.TryGetValue(row.Room!, out var lane);
             lane ??= _lanes[row.Room!] = new FeedLane(row.Room!);
-            if (!lane.HasMoreInJournal && lane.Slots.Count < LaneSlots) Enqueue(lane, row, dueAt);
+            if (!lane.HasMoreInJournal && lane.Slots.Count < LaneSlots)
+                Enqueue(lane, row, dueAt);
             lane.Newest = row.Position;
-            if (isNew) BeginTurn(lane);
+            if (isNew)
+                BeginTurn(lane);
         }
     }
 
@@ -126,9 +132,11 @@ internal sealed class FeedBacklog(int concurrency)
             lane.Slots.TrimExcess();
             foreach (var (row, time) in rows.Zip(times))
             {
-                if (time is { } due) Enqueue(lane, row, due);
+                if (time is { } due)
+                    Enqueue(lane, row, due);
             }
-            if (rows.Count > 0) lane.QueuedSeq = rows[^1].Seq;
+            if (rows.Count > 0)
+                lane.QueuedSeq = rows[^1].Seq;
             lane.QueuedTo = rows.Count > 0 ? rows[^1].Position : refill.UpTo;
         }
     }
@@ -138,14 +146,17 @@ internal sealed class FeedBacklog(int concurrency)
     {
         lock (_gate)
         {
-            if (_running.Count >= concurrency) return null;
+            if (_running.Count >= concurrency)
+                return null;
             Wake(now);
             var turn = _wasRetry ? NextReady(now) ?? NextRetry(now) : NextRetry(now) ?? NextReady(now);
-            if (turn is null) return null;
+            if (turn is null)
+                return null;
             _wasRetry = turn.Stuck is not null;
             turn.IsUrgent = false;
             _running.Add(turn);
-            if (turn.Stuck is not null) _runningRetries++;
+            if (turn.Stuck is not null)
+                _runningRetries++;
             return turn;
         }
     }
@@ -159,15 +170,18 @@ internal sealed class FeedBacklog(int concurrency)
         lock (_gate)
         {
             _running.Remove(turn);
-            if (turn.Stuck is not null) _runningRetries--;
-            if (turn.Skipped is { Task.IsCompleted: true }) return;
+            if (turn.Stuck is not null)
+                _runningRetries--;
+            if (turn.Skipped is { Task.IsCompleted: true })
+                return;
             if (failure is null)
             {
                 Advance(turn.Lane);
                 return;
             }
 
-            if (turn.Stuck is not null) _retriesRestUntil = now + s_restAfterFailedRetry;
+            if (turn.Stuck is not null)
+                _retriesRestUntil = now + s_restAfterFailedRetry;
             var pause = turn.Fail(failure);
             _sleeping.Enqueue(turn, turn.IsUrgent ? now : now + pause);
         }
@@ -178,7 +192,8 @@ internal sealed class FeedBacklog(int concurrency)
     {
         lock (_gate)
         {
-            if (FindStuck(id) is not { } turn) return null;
+            if (FindStuck(id) is not { } turn)
+                return null;
             Unqueue(turn);
             turn.Skipped!.SetResult();
             Advance(turn.Lane);
@@ -191,9 +206,11 @@ internal sealed class FeedBacklog(int concurrency)
     {
         lock (_gate)
         {
-            if (FindStuck(id) is not { } turn) return false;
+            if (FindStuck(id) is not { } turn)
+                return false;
             turn.IsUrgent = true;
-            if (Unqueue(turn)) _dueRetries.Enqueue(turn, 0);
+            if (Unqueue(turn))
+                _dueRetries.Enqueue(turn, 0);
             return true;
         }
     }
@@ -220,16 +237,20 @@ internal sealed class FeedBacklog(int concurrency)
     private void BeginTurn(FeedLane lane, StuckEvent? stuck = null)
     {
         lane.Turn = new FeedTurn(lane, lane.Slots.Peek());
-        if (stuck is null) _ready.Enqueue(lane.Turn);
-        else _sleeping.Enqueue(lane.Turn, lane.Turn.Fail(stuck));
+        if (stuck is null)
+            _ready.Enqueue(lane.Turn);
+        else
+            _sleeping.Enqueue(lane.Turn, lane.Turn.Fail(stuck));
     }
 
     private void Advance(FeedLane lane)
     {
         lane.Slots.Dequeue();
         _slots--;
-        if (lane.Slots.Count > 0) BeginTurn(lane);
-        else _lanes.Remove(lane.Room);
+        if (lane.Slots.Count > 0)
+            BeginTurn(lane);
+        else
+            _lanes.Remove(lane.Room);
     }
 
     private void Wake(TimeSpan now)
@@ -237,8 +258,10 @@ internal sealed class FeedBacklog(int concurrency)
         while (_sleeping.TryPeek(out var turn, out var dueAt) && dueAt <= now)
         {
             _sleeping.Dequeue();
-            if (turn.Stuck is null) _ready.Enqueue(turn);
-            else _dueRetries.Enqueue(turn, turn.IsUrgent ? 0 : turn.Stuck.Attempts);
+            if (turn.Stuck is null)
+                _ready.Enqueue(turn);
+            else
+                _dueRetries.Enqueue(turn, turn.IsUrgent ? 0 : turn.Stuck.Attempts);
         }
     }
 
@@ -251,7 +274,8 @@ internal sealed class FeedBacklog(int concurrency)
     {
         while (_ready.TryDequeue(out var turn))
         {
-            if (turn.Slot.DueAt <= now) return turn;
+            if (turn.Slot.DueAt <= now)
+                return turn;
             _sleeping.Enqueue(turn, turn.Slot.DueAt);
         }
         return null;
@@ -261,7 +285,8 @@ internal sealed class FeedBacklog(int concurrency)
         _lanes.Values.Select(lane => lane.Turn).FirstOrDefault(turn => turn.Stuck?.Id == id);
 
     /// <summary>False if the stuck turn is in no queue, because it runs.</summary>
-    private bool Unqueue(FeedTurn turn) => _sleeping.Remove(turn, out _, out _) || _dueRetries.Remove(turn, out _, out _);
+    private bool Unqueue(FeedTurn turn) =>
+        _sleeping.Remove(turn, out _, out _) || _dueRetries.Remove(turn, out _, out _);
 }
 
 /// <summary>Asks for the next events of one room.</summary>

@@ -31,9 +31,12 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     {
         try
         {
-            if (await EventOfAsync(row).ConfigureAwait(false) is not { } happened) return null;
-            if (setup.Recipients is null) await CallAsync(turn, happened, "", cancel).ConfigureAwait(false);
-            else await CallForEachAsync(turn, happened, cancel).ConfigureAwait(false);
+            if (await EventOfAsync(row).ConfigureAwait(false) is not { } happened)
+                return null;
+            if (setup.Recipients is null)
+                await CallAsync(turn, happened, "", cancel).ConfigureAwait(false);
+            else
+                await CallForEachAsync(turn, happened, cancel).ConfigureAwait(false);
             return null;
         }
         catch (Exception cause)
@@ -42,7 +45,15 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
             _receiver.Note(cause);
             var stuck = StuckEvent.After(turn.Stuck, row, cause, DateTimeOffset.UtcNow);
             if (_calls.IsTimeToReport())
-                log.FeedFailed(cause, setup.Name, stuck.Id, OneLine.Of(stuck.Room), stuck.Seq, stuck.Attempts, stuck.Since);
+                log.FeedFailed(
+                    cause,
+                    setup.Name,
+                    stuck.Id,
+                    OneLine.Of(stuck.Room),
+                    stuck.Seq,
+                    stuck.Attempts,
+                    stuck.Since
+                );
             return stuck;
         }
     }
@@ -58,13 +69,21 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     {
         var room = row.Room!;
         var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.Fault}");
-        if (setup.WaitsForStreams && item.Event is (SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 })) return null;
+        if (
+            setup.WaitsForStreams
+            && item.Event is (SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 })
+        )
+            return null;
         if (item.Event is EditedEvent edit)
         {
             var message = await journal.FindAsync(room, edit.Of).ConfigureAwait(false);
-            item = setup.WaitsForStreams && edit.EndsStream && message is not null
-                ? message.ToItem(edit.Of)
-                : item with { Event = edit.WithContentOf(message?.Event, item.Seq) };
+            item =
+                setup.WaitsForStreams && edit.EndsStream && message is not null
+                    ? message.ToItem(edit.Of)
+                    : item with
+                    {
+                        Event = edit.WithContentOf(message?.Event, item.Seq),
+                    };
         }
 
         var happened = FeedEvent.Of(room, item);
@@ -77,14 +96,16 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
         var readAt = Stopwatch.GetTimestamp();
         foreach (var user in await setup.Recipients!(services, happened, cancel).ConfigureAwait(false))
         {
-            if (turn.Served.Contains(user)) continue;
+            if (turn.Served.Contains(user))
+                continue;
             if (Stopwatch.GetElapsedTime(readAt) > FreshRows.FreshFor)
             {
                 // It may have been deleted during the calls for other recipients.
                 var seq = happened.Entry.Seq;
                 if (await journal.FindAsync(happened.Room, seq).ConfigureAwait(false) is { } stored)
                     happened = FeedEvent.Of(happened.Room, stored.ToItem(seq));
-                if (setup.Wants?.Invoke(happened) == false) return;
+                if (setup.Wants?.Invoke(happened) == false)
+                    return;
                 readAt = Stopwatch.GetTimestamp();
             }
 
@@ -100,7 +121,8 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
                 await setup.Handle(scope, happened, recipient, limit).ConfigureAwait(false);
                 return true;
             },
-            cancel);
+            cancel
+        );
 }
 
 internal static partial class FeedLog
@@ -109,13 +131,30 @@ internal static partial class FeedLog
         2310,
         LogLevel.Warning,
         "Feed handler {Name} failed at event {Event} ({Room}, seq {Seq}) in attempt {Attempts} since {Since:u}, "
-        + "and gets it again. Further failures are logged every 10 s.")]
+            + "and gets it again. Further failures are logged every 10 s."
+    )]
     public static partial void FeedFailed(
-        this ILogger log, Exception cause, string name, Guid @event, string room, long seq, int attempts, DateTimeOffset since);
+        this ILogger log,
+        Exception cause,
+        string name,
+        Guid @event,
+        string room,
+        long seq,
+        int attempts,
+        DateTimeOffset since
+    );
 
     [LoggerMessage(
         2340,
         LogLevel.Information,
-        "Feed handler {Name} skips event {Event} ({Room}, seq {Seq}) after {Attempts} attempts, as an operator has asked.")]
-    public static partial void FeedSkipped(this ILogger log, string name, Guid @event, string room, long seq, int attempts);
+        "Feed handler {Name} skips event {Event} ({Room}, seq {Seq}) after {Attempts} attempts, as an operator has asked."
+    )]
+    public static partial void FeedSkipped(
+        this ILogger log,
+        string name,
+        Guid @event,
+        string room,
+        long seq,
+        int attempts
+    );
 }

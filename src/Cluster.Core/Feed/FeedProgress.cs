@@ -26,21 +26,27 @@ internal sealed class FeedProgressTable(StoreAddress store)
     public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
     {
         var stored = await db.ReadAsync(
-            row => new FeedProgress(row.GetInt64(0), [.. row.GetString(1).Split(',').Select(Parse)]),
-            $"SELECT read_to, waiting FROM {_table} WHERE name = @name",
-            ("name", name)).ConfigureAwait(false);
+                row => new FeedProgress(row.GetInt64(0), [.. row.GetString(1).Split(',').Select(Parse)]),
+                $"SELECT read_to, waiting FROM {_table} WHERE name = @name",
+                ("name", name)
+            )
+            .ConfigureAwait(false);
         return stored.Find(progress => progress.Cursor == cursor) ?? new FeedProgress(cursor, []);
     }
 
     /// <summary>Without waiting rooms the cursor says it all, and nothing is written.</summary>
-    public Task SaveAsync(StoreSession db, string name, FeedProgress progress) => progress.Waiting.Count == 0
-        ? Task.CompletedTask
-        : db.RunAsync(
-            $"""
-            INSERT INTO {_table}(name, read_to, waiting) VALUES(@name, @readTo, @waiting)
-            ON CONFLICT (name) DO UPDATE SET read_to = excluded.read_to, waiting = excluded.waiting
-            """,
-            ("name", name), ("readTo", progress.ReadTo), ("waiting", FeedReader.ListOf(progress.Waiting)));
+    public Task SaveAsync(StoreSession db, string name, FeedProgress progress) =>
+        progress.Waiting.Count == 0
+            ? Task.CompletedTask
+            : db.RunAsync(
+                $"""
+                INSERT INTO {_table}(name, read_to, waiting) VALUES(@name, @readTo, @waiting)
+                ON CONFLICT (name) DO UPDATE SET read_to = excluded.read_to, waiting = excluded.waiting
+                """,
+                ("name", name),
+                ("readTo", progress.ReadTo),
+                ("waiting", FeedReader.ListOf(progress.Waiting))
+            );
 
     private static long Parse(string position) => long.Parse(position, CultureInfo.InvariantCulture);
 }

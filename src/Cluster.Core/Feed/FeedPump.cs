@@ -9,7 +9,13 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Feed;
 
 /// <summary>The controller of one feed handler. It keeps a <see cref="FeedRun"/> going, and reports on it.</summary>
-internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner tasks, IServiceProvider services, ILogger log) : IController
+internal sealed class FeedPump(
+    FeedSetup setup,
+    RoomJournal journal,
+    TaskRunner tasks,
+    IServiceProvider services,
+    ILogger log
+) : IController
 {
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_touchEvery = TimeSpan.FromHours(1);
@@ -29,9 +35,11 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
     {
         get
         {
-            if (!_isRunning) return null;
+            if (!_isRunning)
+                return null;
             var now = DateTime.UtcNow.Ticks;
-            if (_run?.BehindSince is > 0 and var written) return Math.Max(0, TimeSpan.FromTicks(now - written).TotalSeconds);
+            if (_run?.BehindSince is > 0 and var written)
+                return Math.Max(0, TimeSpan.FromTicks(now - written).TotalSeconds);
 
             // While it cannot read, an event may have waited since its last step.
             var unread = TimeSpan.FromTicks(now - Volatile.Read(ref _steppedAt));
@@ -49,7 +57,12 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
         Volatile.Write(ref _steppedAt, DateTime.UtcNow.Ticks);
         _isRunning = true;
         var follower = new Follower(this, new StoreLine(journal.Store), term);
-        var task = new BackgroundTask($"feed-{setup.Name}", "All events of a feed handler wait", s_restartPause, follower.StepAsync)
+        var task = new BackgroundTask(
+            $"feed-{setup.Name}",
+            "All events of a feed handler wait",
+            s_restartPause,
+            follower.StepAsync
+        )
         {
             FirstAfter = TimeSpan.Zero,
             RetryMax = s_restartPause,
@@ -70,19 +83,25 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
     private string? WarningOf(FeedBacklog backlog)
     {
         var isPausedLong = _delivery.Pause > RestartPause.Longest;
-        var oldest = backlog.Heads().Select(turn => turn.Stuck).OfType<StuckEvent>()
+        var oldest = backlog
+            .Heads()
+            .Select(turn => turn.Stuck)
+            .OfType<StuckEvent>()
             .FirstOrDefault(stuck => stuck.IsLasting || isPausedLong);
-        var others = isPausedLong ? " All other rooms wait too, for the receiver's Retry-After."
+        var others =
+            isPausedLong ? " All other rooms wait too, for the receiver's Retry-After."
             : backlog.IsFull ? $" All other rooms wait too, because {FeedBacklog.RoomsMax} rooms are behind."
             : "";
         return oldest is null ? null : oldest.Warning(setup.Name) + others;
     }
 
-    private FeedRun NewRun(StoreLine line, ControllerTerm term, CancellationToken stop) => new(setup, line, _delivery, term, stop);
+    private FeedRun NewRun(StoreLine line, ControllerTerm term, CancellationToken stop) =>
+        new(setup, line, _delivery, term, stop);
 
     private async Task TouchIfDueAsync(StoreLine line)
     {
-        if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchEvery) return;
+        if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchEvery)
+            return;
         await new FeedCursor(line, setup.Name).TouchAsync().ConfigureAwait(false);
         _touchedAt = Stopwatch.GetTimestamp();
     }
@@ -114,7 +133,8 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
         {
             try
             {
-                if (_losses != pump.Losses) await EndRunAsync().ConfigureAwait(false);
+                if (_losses != pump.Losses)
+                    await EndRunAsync().ConfigureAwait(false);
                 if (_run is null)
                 {
                     _losses = pump.Losses;
@@ -132,7 +152,8 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
             catch (Exception cause)
             {
                 await EndRunAsync().ConfigureAwait(false);
-                if (cause is FeedOutdatedException) return NextStep.After(TimeSpan.Zero);
+                if (cause is FeedOutdatedException)
+                    return NextStep.After(TimeSpan.Zero);
                 throw;
             }
         }
@@ -141,7 +162,8 @@ internal sealed class FeedPump(FeedSetup setup, RoomJournal journal, TaskRunner 
         {
             var run = _run;
             _run = null;
-            if (run is not null) await run.DisposeAsync().ConfigureAwait(false);
+            if (run is not null)
+                await run.DisposeAsync().ConfigureAwait(false);
         }
     }
 }

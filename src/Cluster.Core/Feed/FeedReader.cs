@@ -51,26 +51,36 @@ internal sealed class FeedReader(StoreAddress store)
     /// <summary>The rows that follow a position, as far as no other can appear between them.</summary>
     public async Task<List<FeedRow>> ReadAsync(long after)
     {
-        if (_awaited is var (position, writers) && !(await WritersAsync().ConfigureAwait(false)).Intersect(writers).Any())
+        if (
+            _awaited is var (position, writers)
+            && !(await WritersAsync().ConfigureAwait(false)).Intersect(writers).Any()
+        )
         {
             _settled = position;
             _awaited = null;
         }
-        var rows = await RowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after)).ConfigureAwait(false);
+        var rows = await RowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after))
+            .ConfigureAwait(false);
         var safe = store.Engine.HasOneWriter ? rows.Count : SafeCount(rows, after, _settled);
         HeldBackSince = safe < rows.Count ? rows[safe].Created : 0;
-        if (safe < rows.Count) _awaited ??= (rows[^1].Position, await WritersAsync().ConfigureAwait(false));
+        if (safe < rows.Count)
+            _awaited ??= (rows[^1].Position, await WritersAsync().ConfigureAwait(false));
         return [.. rows.Take(safe).Where(row => !row.IsTemporary)];
     }
 
     /// <summary>The rows at some positions, in their order; only the first ones if they are large.</summary>
-    public Task<List<FeedRow>> AtAsync(IEnumerable<long> positions) => RowsAsync($"ordering IN ({ListOf(positions)}) ORDER BY ordering");
+    public Task<List<FeedRow>> AtAsync(IEnumerable<long> positions) =>
+        RowsAsync($"ordering IN ({ListOf(positions)}) ORDER BY ordering");
 
     /// <summary>All rows that exist at ascending positions, without their content.</summary>
     public async Task<List<FeedRow>> AllAtAsync(IReadOnlyList<long> positions)
     {
         var all = new List<FeedRow>();
-        for (var after = 0L; positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next;)
+        for (
+            var after = 0L;
+            positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next;
+
+        )
         {
             var rows = await AtAsync(next).ConfigureAwait(false);
             all.AddRange(rows.Select(row => row with { Item = null }));
@@ -80,14 +90,28 @@ internal sealed class FeedReader(StoreAddress store)
     }
 
     /// <summary>The next events of one room, up to a position that <see cref="ReadAsync"/> has passed.</summary>
-    public Task<List<FeedRow>> OfRoomAsync(string room, long afterSeq, long upTo, int count) => RowsAsync(
-        $"persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo ORDER BY sequence_number LIMIT {count}",
-        ("id", RoomJournal.IdOf(room)), ("seq", afterSeq), ("upTo", upTo)); // The addition keeps the planner off the index of positions.
+    public Task<List<FeedRow>> OfRoomAsync(string room, long afterSeq, long upTo, int count) =>
+        RowsAsync(
+            $"persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo ORDER BY sequence_number LIMIT {count}",
+            ("id", RoomJournal.IdOf(room)),
+            ("seq", afterSeq),
+            ("upTo", upTo)
+        ); // The addition keeps the planner off the index of positions.
 
     /// <summary>Whether the database still has a row.</summary>
-    public async Task<bool> HasAsync(FeedRow row) => (await _reader.ReadAsync(
-        new($"SELECT 1 FROM {_journal} WHERE ordering = @position AND created = @created", ("position", row.Position), ("created", row.Created)),
-        _ => true).ConfigureAwait(false)).Count > 0;
+    public async Task<bool> HasAsync(FeedRow row) =>
+        (
+            await _reader
+                .ReadAsync(
+                    new(
+                        $"SELECT 1 FROM {_journal} WHERE ordering = @position AND created = @created",
+                        ("position", row.Position),
+                        ("created", row.Created)
+                    ),
+                    _ => true
+                )
+                .ConfigureAwait(false)
+        ).Count > 0;
 
     /// <summary>Positions with commas between them.</summary>
     public static string ListOf(IEnumerable<long> positions) =>
@@ -97,7 +121,8 @@ internal sealed class FeedReader(StoreAddress store)
     internal static int SafeCount(List<FeedRow> rows, long after, long settled)
     {
         var count = 0;
-        while (count < rows.Count && (rows[count].Position == after + 1 || rows[count].Position <= settled)) after = rows[count++].Position;
+        while (count < rows.Count && (rows[count].Position == after + 1 || rows[count].Position <= settled))
+            after = rows[count++].Position;
         return count;
     }
 
@@ -105,8 +130,13 @@ internal sealed class FeedReader(StoreAddress store)
     {
         var id = row.GetString(2);
         var isTemporary = id.StartsWith(RoomJournal.ProbePrefix, StringComparison.Ordinal);
-        var read = new FeedRow(row.GetInt64(0), row.GetInt64(1), null, null) { Seq = row.GetInt64(3), IsTemporary = isTemporary };
-        if (isTemporary || row.GetBoolean(4) || !JournalSchema.IsOfARoom(id)) return read;
+        var read = new FeedRow(row.GetInt64(0), row.GetInt64(1), null, null)
+        {
+            Seq = row.GetInt64(3),
+            IsTemporary = isTemporary,
+        };
+        if (isTemporary || row.GetBoolean(4) || !JournalSchema.IsOfARoom(id))
+            return read;
         var content = row.GetFieldValue<byte[]>(6);
         read = read with { Room = RoomJournal.RoomOf(id), Bytes = content.Length };
         try
@@ -119,17 +149,24 @@ internal sealed class FeedReader(StoreAddress store)
         }
     }
 
-    private Task<List<FeedRow>> RowsAsync(string which, params (string Name, object Value)[] values) => _reader.RunAsync(
-        new StoreStatement(
-            $"SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message FROM {_journal} WHERE {which}",
-            values),
-        async reader =>
-        {
-            var rows = new List<FeedRow>();
-            for (var bytes = 0L; bytes < BytesMax && await reader.ReadAsync().ConfigureAwait(false); bytes += rows[^1].Bytes)
-                rows.Add(RowOf(reader));
-            return rows;
-        });
+    private Task<List<FeedRow>> RowsAsync(string which, params (string Name, object Value)[] values) =>
+        _reader.RunAsync(
+            new StoreStatement(
+                $"SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message FROM {_journal} WHERE {which}",
+                values
+            ),
+            async reader =>
+            {
+                var rows = new List<FeedRow>();
+                for (
+                    var bytes = 0L;
+                    bytes < BytesMax && await reader.ReadAsync().ConfigureAwait(false);
+                    bytes += rows[^1].Bytes
+                )
+                    rows.Add(RowOf(reader));
+                return rows;
+            }
+        );
 
     private Task<List<string>> WritersAsync() => JournalPositions.WritersAsync(store, _reader);
 }

@@ -48,7 +48,8 @@ internal sealed class FeedRun : IAsyncDisposable
     public FeedBacklog Backlog => _workers.Backlog;
 
     /// <summary>When the oldest event was written that is not handled, in ticks; 0 for none. Thread-safe.</summary>
-    public long BehindSince => Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
+    public long BehindSince =>
+        Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
 
     /// <summary>
     /// A row that was read last: while the database has it, it has lost none of the earlier ones. The application's
@@ -71,7 +72,8 @@ internal sealed class FeedRun : IAsyncDisposable
         }
 
         _readTo = _saved.ReadTo;
-        if (heads.Count == 0) return;
+        if (heads.Count == 0)
+            return;
         NoteRead([.. heads, .. await _reader.AtAsync([_readTo]).ConfigureAwait(false)]);
         await _workers.ResumeAsync(heads, _readTo, _savedStuck).ConfigureAwait(false);
     }
@@ -83,7 +85,8 @@ internal sealed class FeedRun : IAsyncDisposable
         var began = Stopwatch.GetTimestamp();
         var hasMore = Backlog.WantsMore && await ReadAsync().ConfigureAwait(false);
         await _workers.WorkAsync(s_busyPause - Stopwatch.GetElapsedTime(began)).ConfigureAwait(false);
-        if (!_term.IsOver) await SaveIfDueAsync().ConfigureAwait(false);
+        if (!_term.IsOver)
+            await SaveIfDueAsync().ConfigureAwait(false);
         var period = Stopwatch.GetElapsedTime(_busyAt) > s_idleAfter ? s_idlePause : s_busyPause;
         var pause = period - Stopwatch.GetElapsedTime(began);
         return hasMore || pause < TimeSpan.Zero ? TimeSpan.Zero : pause;
@@ -99,13 +102,15 @@ internal sealed class FeedRun : IAsyncDisposable
         {
             // A database that has gone back gives positions that were read already to other rows.
             var isSaved = _saved.Cursor == _readTo; // Then the cursor has gone back too, and cannot be moved.
-            if (!isSaved && !await _reader.HasAsync(Witness).ConfigureAwait(false)) throw new FeedOutdatedException();
+            if (!isSaved && !await _reader.HasAsync(Witness).ConfigureAwait(false))
+                throw new FeedOutdatedException();
             _workers.Add(rows);
             NoteRead(rows);
             _readTo = rows[^1].Position;
         }
 
-        if (rows.Count > 0 || _reader.HeldBackSince > 0) _busyAt = Stopwatch.GetTimestamp();
+        if (rows.Count > 0 || _reader.HeldBackSince > 0)
+            _busyAt = Stopwatch.GetTimestamp();
         var hasMore = rows.Count == FeedReader.RowsMax;
         Volatile.Write(ref _unreadSince, hasMore ? rows[^1].Created : _reader.HeldBackSince);
         return hasMore;
@@ -114,7 +119,8 @@ internal sealed class FeedRun : IAsyncDisposable
     private void NoteRead(List<FeedRow> rows)
     {
         _newest = rows[^1];
-        if (rows.FindLastIndex(row => row.Room is not null) is >= 0 and var last) _newestOfARoom = rows[last];
+        if (rows.FindLastIndex(row => row.Room is not null) is >= 0 and var last)
+            _newestOfARoom = rows[last];
     }
 
     /// <summary>While no room waits, the cursor is all there is to save, and it is moved at once.</summary>
@@ -122,14 +128,16 @@ internal sealed class FeedRun : IAsyncDisposable
     {
         if (Backlog.IsEmpty && _savedStuck.Count == 0)
         {
-            if (_saved.Cursor == _readTo) return;
+            if (_saved.Cursor == _readTo)
+                return;
             if (!await _cursor.TryMoveAsync(_saved.Cursor, _readTo, Witness).ConfigureAwait(false))
                 throw new FeedOutdatedException();
             _saved = new FeedProgress(_readTo, []);
         }
         else
         {
-            if (Stopwatch.GetElapsedTime(_savedAt) < s_saveEvery) return;
+            if (Stopwatch.GetElapsedTime(_savedAt) < s_saveEvery)
+                return;
             await _line.TransactAsync(SaveAsync).ConfigureAwait(false);
         }
         _savedAt = Stopwatch.GetTimestamp();
@@ -138,7 +146,8 @@ internal sealed class FeedRun : IAsyncDisposable
     /// <summary>In one transaction, so that an operator learns of a skip only once the next node would honour it.</summary>
     private async Task SaveAsync(StoreSession db)
     {
-        if (_savedStuck.Count > 0) await ObeyAsync(db).ConfigureAwait(false);
+        if (_savedStuck.Count > 0)
+            await ObeyAsync(db).ConfigureAwait(false);
         var heads = Backlog.Heads();
         var progress = new FeedProgress(_readTo, heads.ConvertAll(turn => turn.Slot.Position));
         if (!progress.IsSameAs(_saved))
@@ -148,7 +157,10 @@ internal sealed class FeedRun : IAsyncDisposable
             await _progressTable.SaveAsync(db, _name, progress).ConfigureAwait(false);
         }
 
-        List<StuckEvent> stuck = [.. heads.Select(turn => turn.Stuck).OfType<StuckEvent>().Take(StuckTable.RowsPerHandler)];
+        List<StuckEvent> stuck =
+        [
+            .. heads.Select(turn => turn.Stuck).OfType<StuckEvent>().Take(StuckTable.RowsPerHandler),
+        ];
         await _stuckTable.SaveAsync(db, _name, _savedStuck, stuck).ConfigureAwait(false);
         _saved = progress;
         _savedStuck = stuck;

@@ -4,7 +4,11 @@ namespace ActorCluster.Feed;
 /// <param name="Name">The key of its cursor.</param>
 /// <param name="Options">Without faults.</param>
 /// <param name="Handle">Calls the handler with an event and one of its recipients, in the services of that call.</param>
-internal sealed record FeedSetup(string Name, FeedOptions Options, Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> Handle)
+internal sealed record FeedSetup(
+    string Name,
+    FeedOptions Options,
+    Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> Handle
+)
 {
     /// <summary>The users for each of whom the handler is called; null calls it once, with the empty text.</summary>
     public Func<IServiceProvider, FeedEvent, CancellationToken, Task<List<string>>>? Recipients { get; init; }

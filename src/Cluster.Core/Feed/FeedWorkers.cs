@@ -15,7 +15,13 @@ internal sealed class FeedWorkers : IAsyncDisposable
     private readonly ControllerTerm _term;
     private readonly FreshRows _rows;
 
-    public FeedWorkers(FeedSetup setup, FeedDelivery delivery, FeedReader reader, ControllerTerm term, CancellationToken stop)
+    public FeedWorkers(
+        FeedSetup setup,
+        FeedDelivery delivery,
+        FeedReader reader,
+        ControllerTerm term,
+        CancellationToken stop
+    )
     {
         _setup = setup;
         _delivery = delivery;
@@ -37,7 +43,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
         {
             var failure = stuck.Find(known => known.Position == head.Position);
             var turn = Backlog.Resume(head, DueAt(head) ?? TimeSpan.Zero, readTo, failure);
-            if (failure is not null) await RefillAsync(turn).ConfigureAwait(false); // It may be skipped before it runs.
+            if (failure is not null)
+                await RefillAsync(turn).ConfigureAwait(false); // It may be skipped before it runs.
         }
     }
 
@@ -47,7 +54,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
         _rows.Add(rows);
         foreach (var row in rows)
         {
-            if (DueAt(row) is { } dueAt) Backlog.Add(row, dueAt);
+            if (DueAt(row) is { } dueAt)
+                Backlog.Add(row, dueAt);
         }
     }
 
@@ -58,13 +66,15 @@ internal sealed class FeedWorkers : IAsyncDisposable
     {
         var cancel = _ending.Token;
         _rows.DropStale();
-        while (Take(cancel) is { } turn) _workers.Add(Task.Run(() => RunAsync(turn, cancel), CancellationToken.None));
+        while (Take(cancel) is { } turn)
+            _workers.Add(Task.Run(() => RunAsync(turn, cancel), CancellationToken.None));
 
         // Not WhenAll: each call would leave a continuation on a worker that runs for long.
         var until = Now + within;
         foreach (var worker in _workers)
         {
-            if (until - Now is not { Ticks: > 0 } left) break;
+            if (until - Now is not { Ticks: > 0 } left)
+                break;
             await worker.WaitAsync(left, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
@@ -91,7 +101,8 @@ internal sealed class FeedWorkers : IAsyncDisposable
         {
             await RefillAsync(turn).ConfigureAwait(false);
             var row = await _rows.TakeAsync(turn.Slot).ConfigureAwait(false);
-            if (_term.IsOver) await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
+            if (_term.IsOver)
+                await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(false);
             var attempt = turn.Skipped is { } skipped
                 ? RetryAsync(turn, row, skipped.Task, cancel)
                 : _delivery.AttemptAsync(turn, row, cancel);
@@ -102,10 +113,12 @@ internal sealed class FeedWorkers : IAsyncDisposable
     /// <summary>An attempt that is cancelled if an operator skips the event.</summary>
     private async Task<StuckEvent?> RetryAsync(FeedTurn turn, FeedRow row, Task skipped, CancellationToken cancel)
     {
-        if (skipped.IsCompleted) return null;
+        if (skipped.IsCompleted)
+            return null;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var attempt = _delivery.AttemptAsync(turn, row, ending.Token);
-        if (await Task.WhenAny(attempt, skipped).ConfigureAwait(false) == attempt) return await attempt.ConfigureAwait(false);
+        if (await Task.WhenAny(attempt, skipped).ConfigureAwait(false) == attempt)
+            return await attempt.ConfigureAwait(false);
         await ending.CancelAsync().ConfigureAwait(false);
         await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return null;
@@ -116,7 +129,9 @@ internal sealed class FeedWorkers : IAsyncDisposable
         while (Backlog.RefillFor(turn) is { } refill)
         {
             _ending.Token.ThrowIfCancellationRequested();
-            var rows = await _reader.OfRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count).ConfigureAwait(false);
+            var rows = await _reader
+                .OfRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count)
+                .ConfigureAwait(false);
             _rows.Add(rows);
             Backlog.Refill(refill, rows, DueAt);
         }
@@ -125,10 +140,13 @@ internal sealed class FeedWorkers : IAsyncDisposable
     /// <summary>Null if the row is nothing for the handler. One that cannot be read may be, so it gets stuck.</summary>
     private TimeSpan? DueAt(FeedRow row)
     {
-        if (row.Room is null) return null;
+        if (row.Room is null)
+            return null;
         var becomesMessage = _setup.WaitsForStreams && row.Item?.Event is Rooms.EditedEvent { EndsStream: true };
-        if (row.Item is not null && !becomesMessage && _setup.Wants?.Invoke(FeedEvent.Of(row.Room, row.Item)) == false) return null;
-        if (_setup.Delay <= TimeSpan.Zero) return TimeSpan.Zero;
+        if (row.Item is not null && !becomesMessage && _setup.Wants?.Invoke(FeedEvent.Of(row.Room, row.Item)) == false)
+            return null;
+        if (_setup.Delay <= TimeSpan.Zero)
+            return TimeSpan.Zero;
         var early = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
         return Now + (early < _setup.Delay ? early : _setup.Delay); // The room's node may have a fast clock.
     }

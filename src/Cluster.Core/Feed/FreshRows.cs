@@ -28,7 +28,8 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
             foreach (var row in rows)
             {
                 Remove(row.Position);
-                if (row.Room is null || _bytes >= BytesMax) continue;
+                if (row.Room is null || _bytes >= BytesMax)
+                    continue;
                 _rows[row.Position] = (row, now);
                 _bytes += row.Bytes + OverheadBytes;
             }
@@ -42,7 +43,8 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
         {
             foreach (var (position, kept) in _rows)
             {
-                if (Stopwatch.GetElapsedTime(kept.ReadAt, now) > FreshFor) Remove(position);
+                if (Stopwatch.GetElapsedTime(kept.ReadAt, now) > FreshFor)
+                    Remove(position);
             }
         }
     }
@@ -71,13 +73,15 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
         Add(rows.FindAll(row => row.Position != position));
 
         // A read ends early if its rows are large.
-        if (!rows.Exists(row => row.Position == position)) rows = await reader.AtAsync([position]).ConfigureAwait(false);
+        if (!rows.Exists(row => row.Position == position))
+            rows = await reader.AtAsync([position]).ConfigureAwait(false);
         return rows.Find(row => row.Position == position);
     }
 
     private (FeedRow Row, long ReadAt)? Remove(long position)
     {
-        if (!_rows.Remove(position, out var kept)) return null;
+        if (!_rows.Remove(position, out var kept))
+            return null;
         _bytes -= kept.Row.Bytes + OverheadBytes;
         return kept;
     }

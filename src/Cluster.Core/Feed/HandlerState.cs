@@ -10,15 +10,22 @@ namespace ActorCluster.Feed;
 /// <param name="Since">When the first row after its cursor was written; null if there is none.</param>
 internal sealed record HandlerState(string Name, long IncarnationId, DateTimeOffset? Since)
 {
-    public static Task<List<HandlerState>> ReadAllAsync(StoreSession db, StoreAddress store) => db.ReadAsync(
-        row => new HandlerState(
-            row.GetString(0), row.GetInt64(1), row.IsDBNull(2) ? null : new DateTimeOffset(row.GetInt64(2), TimeSpan.Zero)),
-        $"""
-        SELECT f.name, coalesce(c.life, 0),
-            (SELECT created FROM {store.Table(JournalSchema.Journal)} WHERE ordering > f.position ORDER BY ordering LIMIT 1)
-        FROM {store.Table(RoomSchema.FeedCursors)} f
-        LEFT JOIN {store.Table("ac_controller")} c ON c.name = '{FeedFeature.ControllerPrefix}' || f.name
-        WHERE {RoomSchema.IsFeedInUse(store)}
-        ORDER BY f.name
-        """);
+    public static Task<List<HandlerState>> ReadAllAsync(StoreSession db, StoreAddress store) =>
+        db.ReadAsync(
+            row => new HandlerState(
+                row.GetString(0),
+                row.GetInt64(1),
+                row.IsDBNull(2) ? null : new DateTimeOffset(row.GetInt64(2), TimeSpan.Zero)
+            ),
+            $"""
+            SELECT f.name, coalesce(c.life, 0),
+                (SELECT created FROM {store.Table(
+                JournalSchema.Journal
+            )} WHERE ordering > f.position ORDER BY ordering LIMIT 1)
+            FROM {store.Table(RoomSchema.FeedCursors)} f
+            LEFT JOIN {store.Table("ac_controller")} c ON c.name = '{FeedFeature.ControllerPrefix}' || f.name
+            WHERE {RoomSchema.IsFeedInUse(store)}
+            ORDER BY f.name
+            """
+        );
 }

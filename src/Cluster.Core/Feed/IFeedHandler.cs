@@ -41,7 +41,11 @@ public sealed record FeedEvent(string Room, RoomEntry Entry)
     public override int GetHashCode() => HashCode.Combine(Room, Entry, Conference);
 
     internal static FeedEvent Of(string room, RoomItem item) =>
-        new(room, RoomEntry.From(item)) { Conference = ConferenceKey.Is(room) ? ConferenceEntry.From(item) : null, Source = item.Event };
+        new(room, RoomEntry.From(item))
+        {
+            Conference = ConferenceKey.Is(room) ? ConferenceEntry.From(item) : null,
+            Source = item.Event,
+        };
 
     internal Guid IdFor(string user) => IdOf(Room, Entry.Seq, Entry.At.ToUnixTimeMilliseconds(), user);
 
@@ -67,7 +71,9 @@ public sealed class FeedOptions
 
     internal IEnumerable<string> Faults()
     {
-        if (Concurrency is < 1 or > 256) yield return $"Concurrency is {Concurrency}; give 1 to 256.";
-        if (Timeout < TimeSpan.FromMilliseconds(10) || Timeout > TimeSpan.FromHours(1)) yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
+        if (Concurrency is < 1 or > 256)
+            yield return $"Concurrency is {Concurrency}; give 1 to 256.";
+        if (Timeout < TimeSpan.FromMilliseconds(10) || Timeout > TimeSpan.FromHours(1))
+            yield return $"Timeout is {Timeout}; give 10 ms to 1 hour.";
     }
 }

@@ -10,7 +10,8 @@ internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler
 
     public bool Wants(FeedEvent happened) => _types.Contains(WebhookBody.TypeOf(happened));
 
-    public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel) => PostAsync(feedEvent.Id, WebhookBody.Of(feedEvent), cancel);
+    public Task HandleAsync(FeedEvent feedEvent, CancellationToken cancel) =>
+        PostAsync(feedEvent.Id, WebhookBody.Of(feedEvent), cancel);
 
     public Task HandleMissedAsync(FeedEvent sent, string recipient, CancellationToken cancel) =>
         PostAsync(sent.IdFor(recipient), WebhookBody.Of(sent, recipient), cancel);

@@ -13,7 +13,14 @@ namespace ActorCluster.Feed;
 /// <param name="Attempts">How many have failed.</param>
 /// <param name="Cause">The last exception's type, a colon, and its message.</param>
 internal sealed record StuckEvent(
-    long Position, Guid Id, string Room, long Seq, DateTimeOffset Since, int Attempts, string Cause)
+    long Position,
+    Guid Id,
+    string Room,
+    long Seq,
+    DateTimeOffset Since,
+    int Attempts,
+    string Cause
+)
 {
     private const int AttemptsBeforeWarning = 3;
     private const int CauseCharactersMax = 300;
@@ -22,14 +29,16 @@ internal sealed record StuckEvent(
     public bool IsLasting => Attempts >= AttemptsBeforeWarning;
 
     /// <summary>The state after one more failure.</summary>
-    public static StuckEvent After(StuckEvent? before, FeedRow row, Exception cause, DateTimeOffset now) => new(
-        row.Position,
-        FeedEvent.IdOf(row.Room!, row.Seq, row.AtUnixMs, user: ""),
-        ShownRoom(row.Room!),
-        row.Seq,
-        before?.Since ?? now,
-        (before?.Attempts ?? 0) + 1,
-        OneLine.Of($"{cause.GetType().Name}: {cause.Message}", CauseCharactersMax));
+    public static StuckEvent After(StuckEvent? before, FeedRow row, Exception cause, DateTimeOffset now) =>
+        new(
+            row.Position,
+            FeedEvent.IdOf(row.Room!, row.Seq, row.AtUnixMs, user: ""),
+            ShownRoom(row.Room!),
+            row.Seq,
+            before?.Since ?? now,
+            (before?.Attempts ?? 0) + 1,
+            OneLine.Of($"{cause.GetType().Name}: {cause.Message}", CauseCharactersMax)
+        );
 
     /// <summary>
     /// The node's finding. Findings are public, so it has neither the room nor the exception's message. Each new text

@@ -30,11 +30,11 @@ internal sealed class StuckTable(StoreAddress store)
 
     public string Statement =>
         $"""
-        CREATE TABLE IF NOT EXISTS {_table}(
-            name TEXT NOT NULL, position BIGINT NOT NULL, id TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
-            since BIGINT NOT NULL, attempts INTEGER NOT NULL, cause TEXT NOT NULL, request TEXT NOT NULL,
-            PRIMARY KEY(name, id))
-        """;
+            CREATE TABLE IF NOT EXISTS {_table}(
+                name TEXT NOT NULL, position BIGINT NOT NULL, id TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
+                since BIGINT NOT NULL, attempts INTEGER NOT NULL, cause TEXT NOT NULL, request TEXT NOT NULL,
+                PRIMARY KEY(name, id))
+            """;
 
     /// <summary>For an erasure: a cause may quote an event. A handler that runs writes it again at its next failure.</summary>
     public StoreStatement ForgetCauses => new($"UPDATE {_table} SET cause = ''");
@@ -42,79 +42,124 @@ internal sealed class StuckTable(StoreAddress store)
     /// <summary>Leaves out what a cursor has passed, since 0.2.1 deletes no rows here, and handlers that are gone.</summary>
     private string IsStuck =>
         $"""
-        request <> '{StuckRequest.Skipped}' AND {_table}.position > (
-            SELECT c.position FROM {_cursors} c WHERE c.name = {_table}.name AND {RoomSchema.IsFeedInUse(store)})
-        """;
+            request <> '{StuckRequest.Skipped}' AND {_table}.position > (
+                SELECT c.position FROM {_cursors} c WHERE c.name = {_table}.name AND {RoomSchema.IsFeedInUse(store)})
+            """;
 
     /// <summary>Deletes the rows that no longer count, and returns the handler's others.</summary>
     public async Task<List<StuckEvent>> LoadAsync(StoreSession db, string name)
     {
         await db.RunAsync(
-            $"""
-            DELETE FROM {_table}
-            WHERE (name = @name AND request = '{StuckRequest.Skipped}')
-                OR name NOT IN (SELECT name FROM {_cursors} WHERE name = @name OR {RoomSchema.IsFeedInUse(store)})
-            """,
-            ("name", name)).ConfigureAwait(false);
-        return await db.ReadAsync(Read, $"SELECT {Columns} FROM {_table} WHERE name = @name ORDER BY position", ("name", name))
+                $"""
+                DELETE FROM {_table}
+                WHERE (name = @name AND request = '{StuckRequest.Skipped}')
+                    OR name NOT IN (SELECT name FROM {_cursors} WHERE name = @name OR {RoomSchema.IsFeedInUse(store)})
+                """,
+                ("name", name)
+            )
+            .ConfigureAwait(false);
+        return await db.ReadAsync(
+                Read,
+                $"SELECT {Columns} FROM {_table} WHERE name = @name ORDER BY position",
+                ("name", name)
+            )
             .ConfigureAwait(false);
     }
 
     /// <summary>Writes the difference. The row of a skipped event stays for the operator's node to see.</summary>
-    public Task SaveAsync(StoreSession db, string name, List<StuckEvent> before, List<StuckEvent> now) => db.RunAllAsync(
-    [
-        .. before.ExceptBy(now.Select(stuck => stuck.Id), stuck => stuck.Id).Select(gone => new StoreStatement(
-            $"DELETE FROM {_table} WHERE name = @name AND id = @id AND request <> '{StuckRequest.Skipped}'",
-            ("name", name), ("id", $"{gone.Id}"))),
-        .. now.Except(before).Select(stuck => new StoreStatement(
-            $"""
-            INSERT INTO {_table}(name, {Columns}, request)
-            VALUES(@name, @position, @id, @room, @seq, @since, @attempts, @cause, '{StuckRequest.None}')
-            ON CONFLICT (name, id) DO UPDATE SET attempts = excluded.attempts, cause = excluded.cause
-            """,
-            ("name", name), ("position", stuck.Position), ("id", $"{stuck.Id}"), ("room", stuck.Room), ("seq", stuck.Seq),
-            ("since", stuck.Since.ToUnixTimeMilliseconds()), ("attempts", stuck.Attempts), ("cause", stuck.Cause))),
-    ]);
+    public Task SaveAsync(StoreSession db, string name, List<StuckEvent> before, List<StuckEvent> now) =>
+        db.RunAllAsync([
+            .. before
+                .ExceptBy(now.Select(stuck => stuck.Id), stuck => stuck.Id)
+                .Select(gone => new StoreStatement(
+                    $"DELETE FROM {_table} WHERE name = @name AND id = @id AND request <> '{StuckRequest.Skipped}'",
+                    ("name", name),
+                    ("id", $"{gone.Id}")
+                )),
+            .. now.Except(before)
+                .Select(stuck => new StoreStatement(
+                    $"""
+                    INSERT INTO {_table}(name, {Columns}, request)
+                    VALUES(@name, @position, @id, @room, @seq, @since, @attempts, @cause, '{StuckRequest.None}')
+                    ON CONFLICT (name, id) DO UPDATE SET attempts = excluded.attempts, cause = excluded.cause
+                    """,
+                    ("name", name),
+                    ("position", stuck.Position),
+                    ("id", $"{stuck.Id}"),
+                    ("room", stuck.Room),
+                    ("seq", stuck.Seq),
+                    ("since", stuck.Since.ToUnixTimeMilliseconds()),
+                    ("attempts", stuck.Attempts),
+                    ("cause", stuck.Cause)
+                )),
+        ]);
 
     /// <summary>The open requests. They are locked, so that none is withdrawn while it is carried out.</summary>
-    public Task<List<(Guid Id, string Request)>> RequestsAsync(StoreSession db, string name) => db.ReadAsync(
-        row => (Guid.Parse(row.GetString(0)), row.GetString(1)),
-        $"""
-        SELECT id, request FROM {_table}
-        WHERE name = @name AND request IN ('{StuckRequest.Retry}', '{StuckRequest.Skip}') {store.Sql.ForUpdate}
-        """,
-        ("name", name));
+    public Task<List<(Guid Id, string Request)>> RequestsAsync(StoreSession db, string name) =>
+        db.ReadAsync(
+            row => (Guid.Parse(row.GetString(0)), row.GetString(1)),
+            $"""
+            SELECT id, request FROM {_table}
+            WHERE name = @name AND request IN ('{StuckRequest.Retry}', '{StuckRequest.Skip}') {store.Sql.ForUpdate}
+            """,
+            ("name", name)
+        );
 
     /// <summary>Changes an event's request by compare-and-set.</summary>
-    public async Task<bool> TrySetAsync(StoreSession db, string name, Guid id, string from, string to) => await db.RunAsync(
-        $"UPDATE {_table} SET request = @to WHERE name = @name AND id = @id AND request = @from",
-        ("name", name), ("id", $"{id}"), ("from", from), ("to", to)).ConfigureAwait(false) == 1;
+    public async Task<bool> TrySetAsync(StoreSession db, string name, Guid id, string from, string to) =>
+        await db.RunAsync(
+                $"UPDATE {_table} SET request = @to WHERE name = @name AND id = @id AND request = @from",
+                ("name", name),
+                ("id", $"{id}"),
+                ("from", from),
+                ("to", to)
+            )
+            .ConfigureAwait(false) == 1;
 
     /// <summary>Null if the event has no row.</summary>
-    public async Task<string?> RequestOfAsync(StoreSession db, string name, Guid id) => (string?)await db.AskAsync(
-        $"SELECT request FROM {_table} WHERE name = @name AND id = @id", ("name", name), ("id", $"{id}")).ConfigureAwait(false);
+    public async Task<string?> RequestOfAsync(StoreSession db, string name, Guid id) =>
+        (string?)
+            await db.AskAsync(
+                    $"SELECT request FROM {_table} WHERE name = @name AND id = @id",
+                    ("name", name),
+                    ("id", $"{id}")
+                )
+                .ConfigureAwait(false);
 
-    public Task DeleteSkippedAsync(StoreSession db, string name, Guid id) => db.RunAsync(
-        $"DELETE FROM {_table} WHERE name = @name AND id = @id AND request = '{StuckRequest.Skipped}'",
-        ("name", name), ("id", $"{id}"));
+    public Task DeleteSkippedAsync(StoreSession db, string name, Guid id) =>
+        db.RunAsync(
+            $"DELETE FROM {_table} WHERE name = @name AND id = @id AND request = '{StuckRequest.Skipped}'",
+            ("name", name),
+            ("id", $"{id}")
+        );
 
     /// <summary>Null if the event is not stuck.</summary>
-    public async Task<StuckEvent?> FindAsync(StoreSession db, string name, Guid id) => (await db.ReadAsync(
-        Read,
-        $"SELECT {Columns} FROM {_table} WHERE name = @name AND id = @id AND {IsStuck}",
-        ("name", name), ("id", $"{id}")).ConfigureAwait(false)).FirstOrDefault();
+    public async Task<StuckEvent?> FindAsync(StoreSession db, string name, Guid id) =>
+        (
+            await db.ReadAsync(
+                    Read,
+                    $"SELECT {Columns} FROM {_table} WHERE name = @name AND id = @id AND {IsStuck}",
+                    ("name", name),
+                    ("id", $"{id}")
+                )
+                .ConfigureAwait(false)
+        ).FirstOrDefault();
 
     /// <summary>Of all handlers, oldest first.</summary>
-    public Task<List<(string Handler, StuckEvent Event)>> OldestAsync(StoreSession db, int most) => db.ReadAsync(
-        row => (row.GetString(7), Read(row)),
-        $"SELECT {Columns}, name FROM {_table} WHERE {IsStuck} ORDER BY position, name LIMIT {most}");
+    public Task<List<(string Handler, StuckEvent Event)>> OldestAsync(StoreSession db, int most) =>
+        db.ReadAsync(
+            row => (row.GetString(7), Read(row)),
+            $"SELECT {Columns}, name FROM {_table} WHERE {IsStuck} ORDER BY position, name LIMIT {most}"
+        );
 
-    private static StuckEvent Read(DbDataReader row) => new(
-        row.GetInt64(0),
-        Guid.Parse(row.GetString(1)),
-        row.GetString(2),
-        row.GetInt64(3),
-        DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(4)),
-        row.GetInt32(5),
-        row.GetString(6));
+    private static StuckEvent Read(DbDataReader row) =>
+        new(
+            row.GetInt64(0),
+            Guid.Parse(row.GetString(1)),
+            row.GetString(2),
+            row.GetInt64(3),
+            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(4)),
+            row.GetInt32(5),
+            row.GetString(6)
+        );
 }

@@ -17,24 +17,34 @@ internal static partial class WebhookBody
 
     public static readonly ImmutableArray<string> Types =
     [
-        "message.sent", "message.edited", "message.deleted", "message.reacted", "message.pinned", Missed,
-        "member.joined", "member.left", "room.created", "room.changed", "conference.changed",
+        "message.sent",
+        "message.edited",
+        "message.deleted",
+        "message.reacted",
+        "message.pinned",
+        Missed,
+        "member.joined",
+        "member.left",
+        "room.created",
+        "room.changed",
+        "conference.changed",
     ];
 
     private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static string TypeOf(FeedEvent happened) => happened.Entry.Kind switch
-    {
-        RoomEntryKind.Said => "message.sent",
-        RoomEntryKind.Edited => "message.edited",
-        RoomEntryKind.Deleted => "message.deleted",
-        RoomEntryKind.Reacted => "message.reacted",
-        RoomEntryKind.Pinned => "message.pinned",
-        RoomEntryKind.Joined => "member.joined",
-        RoomEntryKind.Left => "member.left",
-        RoomEntryKind.Created => "room.created",
-        _ => happened.Conference is null ? "room.changed" : "conference.changed",
-    };
+    public static string TypeOf(FeedEvent happened) =>
+        happened.Entry.Kind switch
+        {
+            RoomEntryKind.Said => "message.sent",
+            RoomEntryKind.Edited => "message.edited",
+            RoomEntryKind.Deleted => "message.deleted",
+            RoomEntryKind.Reacted => "message.reacted",
+            RoomEntryKind.Pinned => "message.pinned",
+            RoomEntryKind.Joined => "member.joined",
+            RoomEntryKind.Left => "member.left",
+            RoomEntryKind.Created => "room.created",
+            _ => happened.Conference is null ? "room.changed" : "conference.changed",
+        };
 
     /// <param name="happened">An event that the feed has read.</param>
     /// <param name="recipient">The user who has missed it; null to report the event itself.</param>
@@ -48,7 +58,8 @@ internal static partial class WebhookBody
             json.WriteString("timestamp", happened.Entry.At.UtcDateTime);
             json.WriteStartObject("data");
             WriteData(json, happened);
-            if (recipient is not null) json.WriteString("recipient", recipient);
+            if (recipient is not null)
+                json.WriteString("recipient", recipient);
             json.WriteEndObject();
             json.WriteEndObject();
         }
@@ -76,7 +87,8 @@ internal static partial class WebhookBody
         if (kind == RoomKind.Direct)
         {
             json.WriteStartArray("users");
-            foreach (var user in RoomKey.PeopleOf(room)) json.WriteStringValue(user);
+            foreach (var user in RoomKey.PeopleOf(room))
+                json.WriteStringValue(user);
             json.WriteEndArray();
         }
         else
@@ -93,7 +105,9 @@ internal static partial class WebhookBody
     private static string Unescaped(Match escape) =>
         escape.Groups[1] is { Success: true } hex
         && int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
-            is >= 0xA0 and not (0x2028 or 0x2029) and var code
+            is >= 0xA0
+                and not (0x2028 or 0x2029)
+                and var code
             ? ((char)code).ToString()
             : escape.Value;
 

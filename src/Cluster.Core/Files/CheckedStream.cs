@@ -7,7 +7,12 @@ namespace ActorCluster.Files;
 /// <param name="range">The part.</param>
 /// <param name="checksums">Of those pieces.</param>
 /// <param name="damaged">Called if one does not match.</param>
-internal sealed class CheckedStream(DownloadStream source, PieceRange range, ReadOnlyMemory<byte> checksums, Action damaged) : ForwardStream
+internal sealed class CheckedStream(
+    DownloadStream source,
+    PieceRange range,
+    ReadOnlyMemory<byte> checksums,
+    Action damaged
+) : ForwardStream
 {
     private readonly byte[] _piece = new byte[Math.Min(range.Bytes, PieceBytes)];
     private ReadOnlyMemory<byte> _checked;
@@ -17,7 +22,8 @@ internal sealed class CheckedStream(DownloadStream source, PieceRange range, Rea
     /// <inheritdoc cref="DownloadStream.ReadAsync" path="/exception" />
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if (_checked.IsEmpty && _taken < range.Bytes) _checked = await NextAsync(cancellationToken).ConfigureAwait(false);
+        if (_checked.IsEmpty && _taken < range.Bytes)
+            _checked = await NextAsync(cancellationToken).ConfigureAwait(false);
         var count = Math.Min(buffer.Length, _checked.Length);
         _checked[..count].CopyTo(buffer);
         _checked = _checked[count..];
@@ -26,7 +32,8 @@ internal sealed class CheckedStream(DownloadStream source, PieceRange range, Rea
 
     protected override void Dispose(bool disposing)
     {
-        if (disposing) source.Dispose();
+        if (disposing)
+            source.Dispose();
         base.Dispose(disposing);
     }
 
@@ -34,14 +41,17 @@ internal sealed class CheckedStream(DownloadStream source, PieceRange range, Rea
     private async Task<ReadOnlyMemory<byte>> NextAsync(CancellationToken cancel)
     {
         var piece = _piece.AsMemory(0, (int)Math.Min(range.Bytes - _taken, PieceBytes));
-        while (_filled < piece.Length) _filled += await source.ReadAsync(piece[_filled..], cancel).ConfigureAwait(false);
+        while (_filled < piece.Length)
+            _filled += await source.ReadAsync(piece[_filled..], cancel).ConfigureAwait(false);
         if (!PieceChecksums.Match(piece.Span, checksums.Span))
         {
             damaged();
             throw DownloadException.OfDamage(source.Store);
         }
 
-        var wanted = piece[(_taken == 0 ? range.Skipped : 0)..(int)Math.Min(range.Skipped + range.Length - _taken, piece.Length)];
+        var wanted = piece[
+            (_taken == 0 ? range.Skipped : 0)..(int)Math.Min(range.Skipped + range.Length - _taken, piece.Length)
+        ];
         checksums = checksums[PieceChecksums.BytesEach..];
         (_taken, _filled) = (_taken + piece.Length, 0);
         return wanted;

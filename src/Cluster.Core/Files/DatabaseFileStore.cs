@@ -18,15 +18,21 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
         var piece = new byte[Math.Min(length, ForwardStream.PieceBytes)];
         for (var part = 0; length > 0; part++, length -= piece.Length)
         {
-            if (length < piece.Length) piece = new byte[length];
+            if (length < piece.Length)
+                piece = new byte[length];
             await content.ReadExactlyAsync(piece, cancel).ConfigureAwait(false);
-            await tables.WriteAsync(
-                $"""
-                INSERT INTO {tables.Pieces}(file, part, data)
-                SELECT @id, @part, @data WHERE EXISTS (SELECT 1 FROM {tables.Files} WHERE id = @id)
-                ON CONFLICT (file, part) DO UPDATE SET data = excluded.data
-                """,
-                ("id", key), ("part", part), ("data", piece)).ConfigureAwait(false);
+            await tables
+                .WriteAsync(
+                    $"""
+                    INSERT INTO {tables.Pieces}(file, part, data)
+                    SELECT @id, @part, @data WHERE EXISTS (SELECT 1 FROM {tables.Files} WHERE id = @id)
+                    ON CONFLICT (file, part) DO UPDATE SET data = excluded.data
+                    """,
+                    ("id", key),
+                    ("part", part),
+                    ("data", piece)
+                )
+                .ConfigureAwait(false);
         }
     }
 
@@ -39,10 +45,19 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
     }
 
     /// <summary>Whether it has some of a file's bytes, and not all.</summary>
-    public async Task<bool> HasGapAsync(string key, long length) => length > ForwardStream.PieceBytes
-        && (await tables.ReadAsync(
-            $"SELECT coalesce(sum(length(data)), 0) FROM {tables.Pieces} WHERE file = @id", row => row.GetInt64(0), ("id", key))
-            .ConfigureAwait(false))[0] is > 0 and var bytes
+    public async Task<bool> HasGapAsync(string key, long length) =>
+        length > ForwardStream.PieceBytes
+        && (
+            await tables
+                .ReadAsync(
+                    $"SELECT coalesce(sum(length(data)), 0) FROM {tables.Pieces} WHERE file = @id",
+                    row => row.GetInt64(0),
+                    ("id", key)
+                )
+                .ConfigureAwait(false)
+        )[0]
+            is > 0
+                and var bytes
         && bytes < length;
 
     /// <summary>Each statement checks again that the pieces are not the file's content, and that no move is writing them.</summary>
@@ -58,8 +73,12 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
         await _deleting.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            var count = await tables.ReadAsync(
-                $"SELECT coalesce(max(part) + 1, 0) FROM {tables.Pieces} WHERE file = @id", row => row.GetInt32(0), ("id", key))
+            var count = await tables
+                .ReadAsync(
+                    $"SELECT coalesce(max(part) + 1, 0) FROM {tables.Pieces} WHERE file = @id",
+                    row => row.GetInt32(0),
+                    ("id", key)
+                )
                 .ConfigureAwait(false);
             for (var left = count[0]; left > 0; left -= DeletedAtOnce)
                 await tables.WriteAsync(delete, ("id", key), ("from", left - DeletedAtOnce)).ConfigureAwait(false);
@@ -70,17 +89,29 @@ internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
         }
     }
 
-    private async Task<byte[]?> ReadAsync(string key, int part) => (await tables.ReadAsync(
-        $"SELECT data FROM {tables.Pieces} WHERE file = @id AND part = @part",
-        row => row.GetFieldValue<byte[]>(0), ("id", key), ("part", part))
-        .ConfigureAwait(false)).FirstOrDefault();
+    private async Task<byte[]?> ReadAsync(string key, int part) =>
+        (
+            await tables
+                .ReadAsync(
+                    $"SELECT data FROM {tables.Pieces} WHERE file = @id AND part = @part",
+                    row => row.GetFieldValue<byte[]>(0),
+                    ("id", key),
+                    ("part", part)
+                )
+                .ConfigureAwait(false)
+        ).FirstOrDefault();
 
-    private sealed class PieceStream(DatabaseFileStore store, string key, int part, ReadOnlyMemory<byte> rest) : ForwardStream
+    private sealed class PieceStream(DatabaseFileStore store, string key, int part, ReadOnlyMemory<byte> rest)
+        : ForwardStream
     {
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (rest.IsEmpty) rest = await store.ReadAsync(key, ++part).ConfigureAwait(false);
+            if (rest.IsEmpty)
+                rest = await store.ReadAsync(key, ++part).ConfigureAwait(false);
             var count = Math.Min(buffer.Length, rest.Length);
             rest[..count].CopyTo(buffer);
             rest = rest[count..];

@@ -13,14 +13,21 @@ namespace ActorCluster.Files;
 internal static class Disk
 {
     private const int BufferBytes = 4 * ForwardStream.PieceBytes;
-    private const int Interrupted = 4, InputOutputError = 5, BadDescriptor = 9, AccessDenied = 13, Invalid = 22;
+    private const int Interrupted = 4,
+        InputOutputError = 5,
+        BadDescriptor = 9,
+        AccessDenied = 13,
+        Invalid = 22;
 
     private static readonly int s_notSupported = OperatingSystem.IsLinux() ? 95 : 45;
     private static readonly TimeSpan s_writesWithin = TimeSpan.FromMinutes(1);
 
     /// <summary>Looked up in the whole process, not in libc, so that a preloaded library sees it as it sees the runtime's calls.</summary>
     private static readonly Lazy<FileCall> s_fsync = new(() =>
-        Marshal.GetDelegateForFunctionPointer<FileCall>(NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "fsync")));
+        Marshal.GetDelegateForFunctionPointer<FileCall>(
+            NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "fsync")
+        )
+    );
 
     /// <summary>Creates or replaces a file. Its name is durable only after <see cref="FlushFolder"/>.</summary>
     public static async Task WriteAsync(string path, Stream content, long length, CancellationToken cancel)
@@ -28,14 +35,17 @@ internal static class Disk
         FaultPoints.Pass("create", path);
         using var file = File.OpenHandle(path, FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
         var buffer = ArrayPool<byte>.Shared.Rent((int)Math.Min(length, BufferBytes));
-        for (var written = 0L; written < length;)
+        for (var written = 0L; written < length; )
         {
             var piece = buffer.AsMemory(0, (int)Math.Min(buffer.Length, length - written));
             await content.ReadExactlyAsync(piece, cancel).ConfigureAwait(false);
             try
             {
                 FaultPoints.Pass("write", path);
-                await RandomAccess.WriteAsync(file, piece, written, cancel).AsTask().WaitAsync(s_writesWithin, cancel)
+                await RandomAccess
+                    .WriteAsync(file, piece, written, cancel)
+                    .AsTask()
+                    .WaitAsync(s_writesWithin, cancel)
                     .ConfigureAwait(false);
             }
             catch (ArgumentOutOfRangeException) // The runtime's form of EFBIG.
@@ -60,11 +70,14 @@ internal static class Disk
     /// <summary>Makes the names in a folder durable. Windows has no such call, and needs none.</summary>
     public static void FlushFolder(string path)
     {
-        if (OperatingSystem.IsWindows()) return;
+        if (OperatingSystem.IsWindows())
+            return;
         var descriptor = open(path, 0);
         var error = Marshal.GetLastPInvokeError();
-        if (descriptor < 0 && error == AccessDenied) return; // A folder may take files from a user who cannot list it.
-        if (descriptor < 0) throw NotFlushed(path, error);
+        if (descriptor < 0 && error == AccessDenied)
+            return; // A folder may take files from a user who cannot list it.
+        if (descriptor < 0)
+            throw NotFlushed(path, error);
         using var folder = new SafeFileHandle(descriptor, ownsHandle: true);
         Flush(folder, path, isFolder: true);
     }
@@ -73,8 +86,10 @@ internal static class Disk
     public static void Rename(string path, string newPath)
     {
         FaultPoints.Pass("rename", path);
-        if (Directory.Exists(path)) Directory.Move(path, newPath);
-        else File.Move(path, newPath);
+        if (Directory.Exists(path))
+            Directory.Move(path, newPath);
+        else
+            File.Move(path, newPath);
         FlushFolder(Path.GetDirectoryName(Path.GetFullPath(newPath))!);
     }
 
@@ -98,7 +113,8 @@ internal static class Disk
     public static void DeleteFolder(string path)
     {
         FaultPoints.Pass("delete", path);
-        if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
+        if (Directory.Exists(path))
+            Directory.Delete(path, recursive: true);
     }
 
     private static void Flush(SafeFileHandle handle, string path, bool isFolder)
@@ -106,7 +122,8 @@ internal static class Disk
         var error = FaultPoints.FailureOf("fsync", path) is null ? Sync(handle) : InputOutputError;
 
         // Some file systems cannot flush at all, or no folders.
-        if (error is 0 or Invalid || error == s_notSupported || (isFolder && error == BadDescriptor)) return;
+        if (error is 0 or Invalid || error == s_notSupported || (isFolder && error == BadDescriptor))
+            return;
         throw NotFlushed(path, error);
     }
 
@@ -115,10 +132,12 @@ internal static class Disk
     {
         while (!OperatingSystem.IsWindows() && s_fsync.Value(handle) != 0)
         {
-            if (Marshal.GetLastPInvokeError() is var error && error != Interrupted) return error;
+            if (Marshal.GetLastPInvokeError() is var error && error != Interrupted)
+                return error;
         }
 
-        if (!OperatingSystem.IsLinux()) RandomAccess.FlushToDisk(handle); // On macOS, only this empties the drive's cache.
+        if (!OperatingSystem.IsLinux())
+            RandomAccess.FlushToDisk(handle); // On macOS, only this empties the drive's cache.
         return 0;
     }
 

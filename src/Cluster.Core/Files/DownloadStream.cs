@@ -22,7 +22,8 @@ internal sealed class DownloadException(string message, Exception? cause = null)
 /// <param name="store">The store's name.</param>
 /// <param name="sha256">The hash that they must have; empty for any.</param>
 /// <param name="lost">Called if they are too few, or have another hash.</param>
-internal sealed class DownloadStream(Stream source, long length, string store, string sha256 = "", Action? lost = null) : ForwardStream
+internal sealed class DownloadStream(Stream source, long length, string store, string sha256 = "", Action? lost = null)
+    : ForwardStream
 {
     private static readonly TimeSpan s_silenceMax = TimeSpan.FromMinutes(1);
 
@@ -41,7 +42,8 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         buffer = buffer[..(int)Math.Min(buffer.Length, _left)];
-        if (buffer.IsEmpty) return 0;
+        if (buffer.IsEmpty)
+            return 0;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(s_silenceMax);
         int read;
@@ -53,7 +55,9 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
         catch (Exception cause) when (!cancellationToken.IsCancellationRequested)
         {
             BrokeOff?.Invoke(cause);
-            var reason = limit.IsCancellationRequested ? "It has sent nothing for a minute." : StoreErrors.WithCauses(cause);
+            var reason = limit.IsCancellationRequested
+                ? "It has sent nothing for a minute."
+                : StoreErrors.WithCauses(cause);
             throw new DownloadException($"The file store '{store}' has broken off: {reason}", cause);
         }
 
@@ -63,7 +67,8 @@ internal sealed class DownloadStream(Stream source, long length, string store, s
             return read;
         }
 
-        if (read == 0 && MayEndEarly) return 0;
+        if (read == 0 && MayEndEarly)
+            return 0;
         lost?.Invoke();
         throw read == 0
             ? new DownloadException($"The file store '{store}' lacks the last {_left} bytes of the file.")

@@ -14,7 +14,8 @@ internal sealed record StoreUse(string Store, long Files, long Bytes, long Borro
 /// <summary>Lists and checks the files of all stores. It writes nothing to the database. Calls throw <see cref="HostException"/>.</summary>
 internal sealed class FileInventory(FileContents contents)
 {
-    public const string PutBackAdvice = "To get lost files from the backups, run: actorcluster files put-back FOLDER. "
+    public const string PutBackAdvice =
+        "To get lost files from the backups, run: actorcluster files put-back FOLDER. "
         + "For those that stay lost: actorcluster files give-up ID --yes";
 
     private const string UndoAdvice = "So that its next loss is reported, run: actorcluster files put-back";
@@ -27,30 +28,40 @@ internal sealed class FileInventory(FileContents contents)
 
     private string WholeFiles => $"{_tables.FilesWithObjects} WHERE f.message >= 0";
 
-    public static string? BorrowedWarning(IEnumerable<StoreUse> stores) => stores.Sum(use => use.Borrowed) is > 0 and var count
-        ? $"{count} files were stored by the cluster of which this database is a copy, so deletion and erasure leave their contents alone. "
-            + "If that cluster is gone for good, run: actorcluster files adopt"
-        : null;
+    public static string? BorrowedWarning(IEnumerable<StoreUse> stores) =>
+        stores.Sum(use => use.Borrowed) is > 0 and var count
+            ? $"{count} files were stored by the cluster of which this database is a copy, so deletion and erasure leave their contents alone. "
+                + "If that cluster is gone for good, run: actorcluster files adopt"
+            : null;
 
     public async Task<List<StoreUse>> UseAsync()
     {
         var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
-        return await _tables.ReadAsync(
-            $"""
-            SELECT store, count(bytes), CAST(coalesce(sum(bytes), 0) AS BIGINT), count(borrowed), count(*) - count(bytes)
-            FROM (
-                SELECT {StoredFile.StoreColumn} AS store, f.bytes, CASE WHEN o.id IS NOT NULL AND NOT {isOwn} THEN 1 END AS borrowed
-                FROM {WholeFiles}
-                UNION ALL
-                SELECT o.store, NULL, NULL FROM {_tables.Objects} o
-                WHERE {isOwn} AND NOT {_tables.IsNeeded}
-                UNION ALL
-                SELECT '{DatabaseFileStore.Called}', NULL, NULL FROM {_tables.Pieces} p
-                WHERE p.part = 0 AND NOT EXISTS (SELECT 1 FROM {_tables.FilesWithObjects} WHERE f.id = p.file AND o.id IS NULL)) objects
-            GROUP BY 1 ORDER BY 1
-            """,
-            row => new StoreUse(row.GetString(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4)),
-            values).ConfigureAwait(false);
+        return await _tables
+            .ReadAsync(
+                $"""
+                SELECT store, count(bytes), CAST(coalesce(sum(bytes), 0) AS BIGINT), count(borrowed), count(*) - count(bytes)
+                FROM (
+                    SELECT {StoredFile.StoreColumn} AS store, f.bytes, CASE WHEN o.id IS NOT NULL AND NOT {isOwn} THEN 1 END AS borrowed
+                    FROM {WholeFiles}
+                    UNION ALL
+                    SELECT o.store, NULL, NULL FROM {_tables.Objects} o
+                    WHERE {isOwn} AND NOT {_tables.IsNeeded}
+                    UNION ALL
+                    SELECT '{DatabaseFileStore.Called}', NULL, NULL FROM {_tables.Pieces} p
+                    WHERE p.part = 0 AND NOT EXISTS (SELECT 1 FROM {_tables.FilesWithObjects} WHERE f.id = p.file AND o.id IS NULL)) objects
+                GROUP BY 1 ORDER BY 1
+                """,
+                row => new StoreUse(
+                    row.GetString(0),
+                    row.GetInt64(1),
+                    row.GetInt64(2),
+                    row.GetInt64(3),
+                    row.GetInt64(4)
+                ),
+                values
+            )
+            .ConfigureAwait(false);
     }
 
     public IAsyncEnumerable<StoredFile> AllAsync() => WhereAsync("TRUE", []);
@@ -76,13 +87,16 @@ internal sealed class FileInventory(FileContents contents)
     /// <summary>The files that have neither an object nor a piece, as after their store was forgotten.</summary>
     public IAsyncEnumerable<StoredFile> WithoutContentAsync() => WhereAsync(_tables.HasNoContent, []);
 
-    public async Task<IAsyncEnumerable<StoredFile>> GivenUpAsync() => WhereAsync(await _tables.IsGivenUpAsync().ConfigureAwait(false), []);
+    public async Task<IAsyncEnumerable<StoredFile>> GivenUpAsync() =>
+        WhereAsync(await _tables.IsGivenUpAsync().ConfigureAwait(false), []);
 
     /// <summary>The files in the database that lack some of their pieces.</summary>
-    public IAsyncEnumerable<StoredFile> BrokenAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} BETWEEN 1 AND {PiecesWanted} - 1", []);
+    public IAsyncEnumerable<StoredFile> BrokenAsync() =>
+        WhereAsync($"o.id IS NULL AND {PiecesFound} BETWEEN 1 AND {PiecesWanted} - 1", []);
 
     /// <summary>The files of which the database has all pieces.</summary>
-    public IAsyncEnumerable<StoredFile> InsideDatabaseAsync() => WhereAsync($"o.id IS NULL AND {PiecesFound} >= {PiecesWanted}", []);
+    public IAsyncEnumerable<StoredFile> InsideDatabaseAsync() =>
+        WhereAsync($"o.id IS NULL AND {PiecesFound} >= {PiecesWanted}", []);
 
     public IAsyncEnumerable<StoredFile> OutsideDatabaseAsync() => WhereAsync("o.id IS NOT NULL", []);
 
@@ -91,15 +105,20 @@ internal sealed class FileInventory(FileContents contents)
     {
         var (isOwn, values) = await contents.Owners.IsOwnAsync("o.owner").ConfigureAwait(false);
         return WhereAsync(
-            $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))", [.. values, ("store", store.Name)]);
+            $"({StoredFile.StoreColumn} <> @store OR (o.id IS NOT NULL AND NOT {isOwn}))",
+            [.. values, ("store", store.Name)]
+        );
     }
 
     /// <summary>For each store with files that another database has adopted, the text that says so.</summary>
     public async Task<List<string>> RetirementsAsync()
     {
-        if (contents.Stores.Others.Count == 0) return [];
+        if (contents.Stores.Others.Count == 0)
+            return [];
         var use = await UseAsync().ConfigureAwait(false);
-        var stores = contents.Stores.Others.Where(store => use.Exists(used => used.Store == store.Name && used.Files > 0));
+        var stores = contents.Stores.Others.Where(store =>
+            use.Exists(used => used.Store == store.Name && used.Files > 0)
+        );
         var standings = await Task.WhenAll(stores.Select(store => store.StandingAsync())).ConfigureAwait(false);
         return [.. standings.Select(standing => standing.WhyNoChange).OfType<string>()];
     }
@@ -107,8 +126,12 @@ internal sealed class FileInventory(FileContents contents)
     /// <summary>Throws if a store with files of this user has failed.</summary>
     public async Task ProbeStoresOfAsync(string user)
     {
-        var stores = await _tables.ReadAsync(
-            $"SELECT DISTINCT {StoredFile.StoreColumn} FROM {WholeFiles} AND f.user_name = @user", row => row.GetString(0), ("user", user))
+        var stores = await _tables
+            .ReadAsync(
+                $"SELECT DISTINCT {StoredFile.StoreColumn} FROM {WholeFiles} AND f.user_name = @user",
+                row => row.GetString(0),
+                ("user", user)
+            )
             .ConfigureAwait(false);
         foreach (var store in stores.Select(contents.Stores.Recorded).OfType<GuardedFileStore>())
             await store.ProbeAsync().ConfigureAwait(false);
@@ -124,10 +147,13 @@ internal sealed class FileInventory(FileContents contents)
         {
             try
             {
-                if (unusable.ContainsKey(file.Store)) continue;
+                if (unusable.ContainsKey(file.Store))
+                    continue;
                 var check = comparesContents ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
-                if (await check.ConfigureAwait(false) is { } problem) tally.Skip(file, problem);
-                else if (file.IsGivenUp && comparesContents) tally.Note($"The file {file.Id} was given up, but is sound. {UndoAdvice}");
+                if (await check.ConfigureAwait(false) is { } problem)
+                    tally.Skip(file, problem);
+                else if (file.IsGivenUp && comparesContents)
+                    tally.Note($"The file {file.Id} was given up, but is sound. {UndoAdvice}");
                 tally.Count(file.Bytes);
             }
             catch (HostException cause)
@@ -137,9 +163,11 @@ internal sealed class FileInventory(FileContents contents)
         }
 
         List<string> faults = [.. unusable.Values, .. tally.Problems];
-        if (tally.Skipped > 0) faults.Add($"In all, {tally.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
+        if (tally.Skipped > 0)
+            faults.Add($"In all, {tally.Skipped} files are lost, damaged or unreadable. {PutBackAdvice}");
         List<string?> warnings = [BorrowedWarning(use), .. tally.Notes];
-        if (tally.Skipped > 0) warnings.AddRange((await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(doubt => doubt.Text));
+        if (tally.Skipped > 0)
+            warnings.AddRange((await contents.Places.DoubtsAsync().ConfigureAwait(false)).Select(doubt => doubt.Text));
         foreach (var store in contents.Stores.Others.Where(store => !unusable.ContainsKey(store.Name)))
         {
             try
@@ -162,7 +190,12 @@ internal sealed class FileInventory(FileContents contents)
     private async IAsyncEnumerable<StoredFile> WhereAsync(string condition, (string, object)[] values)
     {
         var columns = await StoredFile.ColumnsAsync(_tables).ConfigureAwait(false);
-        var files = _tables.EachAsync($"SELECT {columns} FROM {WholeFiles} AND f.id > @after AND {condition}", StoredFile.Read, values);
-        await foreach (var file in files.ConfigureAwait(false)) yield return file;
+        var files = _tables.EachAsync(
+            $"SELECT {columns} FROM {WholeFiles} AND f.id > @after AND {condition}",
+            StoredFile.Read,
+            values
+        );
+        await foreach (var file in files.ConfigureAwait(false))
+            yield return file;
     }
 }

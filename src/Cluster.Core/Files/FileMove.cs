@@ -18,21 +18,29 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
         var use = await inventory.UseAsync().ConfigureAwait(false);
         tally.Begin("moving", use.Sum(store => store.Store == target.Name ? store.Borrowed : store.Files));
         var files = await inventory.NotInAsync(target).ConfigureAwait(false);
-        await Parallel.ForEachAsync(
-            files, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-            (file, stop) => new(tally.UnlessStoreFailsAsync(file, () => MoveAsync(file, stop)))).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(
+                files,
+                new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+                (file, stop) => new(tally.UnlessStoreFailsAsync(file, () => MoveAsync(file, stop)))
+            )
+            .ConfigureAwait(false);
     }
 
     private async Task MoveAsync(StoredFile file, CancellationToken cancel)
     {
-        if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false)) return;
+        if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false))
+            return;
 
         // The database has room for one copy of a file, and the one that this overwrites may be the last sound one.
-        var problem = target is DatabaseFileStore && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
-            ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
-            : null;
+        var problem =
+            target is DatabaseFileStore
+            && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
+                ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
+                : null;
         problem ??= await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
-        if (problem is not null) tally.Skip(problem);
+        if (problem is not null)
+            tally.Skip(problem);
 
         async Task CopyAsync(Stream content)
         {
@@ -47,9 +55,12 @@ internal sealed class FileMove(FileContents contents, IFileStore target, FileTal
     {
         var spares = new SpareCopies(contents);
         var problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
-        if (!file.IsLoss(problem) || await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is not null) return false;
-        if (spares.DoubtAbout(file) is { } doubt) tally.Skip($"{problem} {doubt}");
-        else await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+        if (!file.IsLoss(problem) || await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is not null)
+            return false;
+        if (spares.DoubtAbout(file) is { } doubt)
+            tally.Skip($"{problem} {doubt}");
+        else
+            await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
         return true;
     }
 }

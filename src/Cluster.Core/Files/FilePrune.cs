@@ -14,23 +14,32 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
     {
         foreach (var store in contents.Stores.Others)
         {
-            if ((await store.StandingAsync().ConfigureAwait(false)).WhyNoPrune(DespiteEarlierUse) is { } why) return why;
+            if ((await store.StandingAsync().ConfigureAwait(false)).WhyNoPrune(DespiteEarlierUse) is { } why)
+                return why;
         }
 
-        if (DespiteLostFiles) return null;
+        if (DespiteLostFiles)
+            return null;
 
         // A move gives an object a new key. So after a restore from before it, an unknown object may be a file's only copy.
         var spares = new SpareCopies(contents);
         var unknown = await spares.DescribeUnknownAsync(cancel).ConfigureAwait(false);
-        var (hashes, lengths) = (unknown.Select(found => found.Sha256).ToHashSet(), unknown.Select(found => found.Bytes).ToHashSet());
+        var (hashes, lengths) = (
+            unknown.Select(found => found.Sha256).ToHashSet(),
+            unknown.Select(found => found.Bytes).ToHashSet()
+        );
         await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
         {
-            if (contents.Stores.IsOutOfReach(file.Store)) continue; // Nothing moves a file out of there.
-            var mayHaveCopy = (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
+            if (contents.Stores.IsOutOfReach(file.Store))
+                continue; // Nothing moves a file out of there.
+            var mayHaveCopy =
+                (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
                 || spares.DoubtAbout(file) is not null;
-            if (file.IsGivenUp && !mayHaveCopy) continue;
+            if (file.IsGivenUp && !mayHaveCopy)
+                continue;
             var check = mayHaveCopy ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
-            if (await check.ConfigureAwait(false) is not { } problem) continue;
+            if (await check.ConfigureAwait(false) is not { } problem)
+                continue;
             return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. Run put-back with "
                 + "all stores, or restore a later backup. To delete them all the same, add --despite-lost-files.";
         }
@@ -48,7 +57,8 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
             {
                 try
                 {
-                    if (deletes) await store.DeleteAsync(key, cancel).ConfigureAwait(false);
+                    if (deletes)
+                        await store.DeleteAsync(key, cancel).ConfigureAwait(false);
                     tally.Count(bytes: 0);
                 }
                 catch (HostException cause) when (cause.IsOfOneObject)
@@ -58,7 +68,9 @@ internal sealed class FilePrune(FileContents contents, FileTally tally)
             }
         }
 
-        if (!deletes || tally.Skipped > 0) return;
-        foreach (var store in contents.Stores.Others) await store.EndEarlierUseAsync().ConfigureAwait(false);
+        if (!deletes || tally.Skipped > 0)
+            return;
+        foreach (var store in contents.Stores.Others)
+            await store.EndEarlierUseAsync().ConfigureAwait(false);
     }
 }

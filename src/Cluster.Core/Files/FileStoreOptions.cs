@@ -27,9 +27,11 @@ public sealed class FileStoreOptions
 
     internal IEnumerable<string> Faults()
     {
-        if (BytesMax is < 1_024 or > Largest) yield return $"Cluster:Files:MaxSize is '{MaxSize}'; give 1 KB to 64 GB, such as 500 MB.";
+        if (BytesMax is < 1_024 or > Largest)
+            yield return $"Cluster:Files:MaxSize is '{MaxSize}'; give 1 KB to 64 GB, such as 500 MB.";
         if (Folder.Length > 0 && !Path.IsPathFullyQualified(Folder))
             yield return $"Cluster:Files:Folder is '{Folder}'; give a full path, such as /mnt/chat.";
-        foreach (var fault in S3.Faults()) yield return fault;
+        foreach (var fault in S3.Faults())
+            yield return fault;
     }
 }

@@ -33,33 +33,44 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     public void Configure(FileStoreOptions options, S3Support? s3, IEnumerable<IFileStore> own)
     {
         Options = options;
-        if (options.Folder.Length > 0) Add(new FolderFileStore(options.Folder));
+        if (options.Folder.Length > 0)
+            Add(new FolderFileStore(options.Folder));
         if (options.S3.Bucket.Length > 0)
         {
-            Add(_s3 = s3?.Create(options.S3) ?? throw new ClusterStartException(
-                "Cluster:Files:S3 is set; reference the package ActorCluster.Files.S3, and call services.AddS3FileStore()."));
+            Add(
+                _s3 = s3?.Create(options.S3)
+                    ?? throw new ClusterStartException(
+                        "Cluster:Files:S3 is set; reference the package ActorCluster.Files.S3, and call services.AddS3FileStore()."
+                    )
+            );
         }
 
-        foreach (var store in own) Add(store);
-        if (Find(options.Store) is null) throw new ClusterStartException($"Cluster:Files:Store is '{options.Store}'; {Advice}");
+        foreach (var store in own)
+            Add(store);
+        if (Find(options.Store) is null)
+            throw new ClusterStartException($"Cluster:Files:Store is '{options.Store}'; {Advice}");
     }
 
     /// <exception cref="HostException">This process has no such store.</exception>
     public IFileStore Named(string name) =>
-        Find(name) ?? throw HostException.OfFileStore(name, $"The file store '{name}' is not configured here; {Advice}");
+        Find(name)
+        ?? throw HostException.OfFileStore(name, $"The file store '{name}' is not configured here; {Advice}");
 
     /// <summary>The same for a store that the database names, and that may be gone.</summary>
     /// <inheritdoc cref="Named" path="/exception" />
     public IFileStore Recorded(string name)
     {
-        if (Find(name) is { } store) return store;
+        if (Find(name) is { } store)
+            return store;
         WasAskedForUnknown = true;
         throw HostException.OfFileStore(name, FaultOf(name)!);
     }
 
     /// <summary>Null if this process has a store that the database names.</summary>
-    public string? FaultOf(string name) => Find(name) is not null ? null
-        : IsOutOfReach(name) ? $"The tool cannot reach the application's file store '{name}'; see \"Your own store\" in docs/files.md."
+    public string? FaultOf(string name) =>
+        Find(name) is not null ? null
+        : IsOutOfReach(name)
+            ? $"The tool cannot reach the application's file store '{name}'; see \"Your own store\" in docs/files.md."
         : $"The file store '{name}' is not configured here; {Advice} {ForgetAdvice(name)}";
 
     /// <summary>Whether a store that the database names is an <see cref="IFileStore"/> of the application.</summary>
@@ -71,8 +82,9 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
 
     /// <summary>The names of those that the cluster has used, and has not forgotten.</summary>
     public async Task<List<string>> MarkedAsync() =>
-        (await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false))
-        .FindAll(PlainName.Is);
+        (
+            await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false)
+        ).FindAll(PlainName.Is);
 
     /// <summary>Why one of those that can be listed is not there to search, like an empty mount point; null if all are.</summary>
     public async Task<string?> WhyOneIsLackingAsync()
@@ -98,19 +110,24 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
         {
             if (IsOutOfReach(name))
             {
-                faults.Add($"The tool cannot reach the store '{name}', so nodes on the former database could still delete there.");
+                faults.Add(
+                    $"The tool cannot reach the store '{name}', so nodes on the former database could still delete there."
+                );
                 continue;
             }
 
             try
             {
-                if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } why) faults.Add(why);
+                if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } why)
+                    faults.Add(why);
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
                 hasFailed |= _others.ContainsKey(name);
-                faults.Add($"The former database can still delete in the store '{name}'. If that is in use, run files adopt with it. "
-                    + cause.Message);
+                faults.Add(
+                    $"The former database can still delete in the store '{name}'. If that is in use, run files adopt with it. "
+                        + cause.Message
+                );
             }
         }
 
@@ -131,7 +148,9 @@ internal sealed class FileStores(FileTables tables, FileOwners owners) : IDispos
     private void Add(IFileStore store)
     {
         if (!PlainName.Is(store.Name) || Find(store.Name) is not null)
-            throw new ClusterStartException($"A file store is called '{store.Name}'; {PlainName.Mend}, and no other store's name.");
+            throw new ClusterStartException(
+                $"A file store is called '{store.Name}'; {PlainName.Mend}, and no other store's name."
+            );
         _others.Add(store.Name, new GuardedFileStore(store, tables, owners));
     }
 }

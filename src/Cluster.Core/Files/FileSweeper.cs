@@ -24,10 +24,12 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
         await stores.Database.DeleteAsync(file, default).ConfigureAwait(false);
         foreach (var table in AboutFiles)
         {
-            if (await tables.HasAsync(table).ConfigureAwait(false)) await DeleteRowsAsync(table, [file]).ConfigureAwait(false);
+            if (await tables.HasAsync(table).ConfigureAwait(false))
+                await DeleteRowsAsync(table, [file]).ConfigureAwait(false);
         }
 
-        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(), default).ConfigureAwait(false);
+        await DeleteObjectsAsync($"o.file = @file AND {IsOfNoFile}", [("file", file)], new(), default)
+            .ConfigureAwait(false);
     }
 
     /// <summary>
@@ -46,9 +48,13 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             SELECT DISTINCT o.file FROM {tables.Pieces} o
             WHERE o.file > @after AND ({IsOfNoFile} OR {mayBeFormer} AND EXISTS (
                 SELECT 1 FROM {tables.Objects} c
-                WHERE c.file = o.file AND c.state = {ObjectState.Current} AND {tables.IsOlder("c.at", s_formerKeptFor)}))
+                WHERE c.file = o.file AND c.state = {ObjectState.Current} AND {tables.IsOlder(
+                "c.at",
+                s_formerKeptFor
+            )}))
             """,
-            row => row.GetString(0));
+            row => row.GetString(0)
+        );
         await foreach (var file in pieces.ConfigureAwait(false))
         {
             if (await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false))
@@ -57,7 +63,9 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
 
         foreach (var table in AboutFiles)
         {
-            var rows = tables.EachAsync($"SELECT file FROM {table} o WHERE file > @after AND {IsOfNoFile}", row => row.GetString(0));
+            var rows = tables.EachAsync($"SELECT file FROM {table} o WHERE file > @after AND {IsOfNoFile}", row =>
+                row.GetString(0)
+            );
             await foreach (var files in rows.Chunk(FileTables.PageSize).ConfigureAwait(false))
                 await DeleteRowsAsync(table, files).ConfigureAwait(false);
         }
@@ -73,7 +81,12 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// <summary>Deletes the objects of a user's files, while their rows still say whose they are.</summary>
     /// <inheritdoc cref="SweepAsync" path="/exception" />
     public Task SweepUserAsync(string user, CancellationToken stop) =>
-        DeleteObjectsAsync($"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)", [("user", user)], new(), stop);
+        DeleteObjectsAsync(
+            $"o.file IN (SELECT id FROM {tables.Files} WHERE user_name = @user)",
+            [("user", user)],
+            new(),
+            stop
+        );
 
     /// <summary>
     /// Gives up a store that is gone for good, so that deletions no longer wait for it. Its files are lost, but for those whose copy
@@ -90,28 +103,43 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
                     ORDER BY o.at DESC LIMIT 1)
                 FROM {tables.Objects} c WHERE c.store = @store AND c.state = {ObjectState.Current})
             """;
-        await tables.WriteAsync(
-        [
-            new(revive, [.. values, ("store", store)]),
-            new($"DELETE FROM {tables.Objects} WHERE store = @store", ("store", store)),
-            new(
-                $"""
-                INSERT INTO {tables.Markers}(store, marker) SELECT @row, marker FROM {tables.Markers} WHERE store = @store
-                ON CONFLICT (store) DO UPDATE SET marker = excluded.marker
-                """,
-                ("row", StoreMarker.ForgottenRow(store)), ("store", store)),
-            new($"DELETE FROM {tables.Markers} WHERE store = @store", ("store", store)),
-        ]).ConfigureAwait(false);
+        await tables
+            .WriteAsync([
+                new(revive, [.. values, ("store", store)]),
+                new($"DELETE FROM {tables.Objects} WHERE store = @store", ("store", store)),
+                new(
+                    $"""
+                    INSERT INTO {tables.Markers}(store, marker) SELECT @row, marker FROM {tables.Markers} WHERE store = @store
+                    ON CONFLICT (store) DO UPDATE SET marker = excluded.marker
+                    """,
+                    ("row", StoreMarker.ForgottenRow(store)),
+                    ("store", store)
+                ),
+                new($"DELETE FROM {tables.Markers} WHERE store = @store", ("store", store)),
+            ])
+            .ConfigureAwait(false);
     }
 
     /// <summary>The rows of another cluster's objects stay, so that they are deleted if this one adopts them.</summary>
-    private async Task DeleteObjectsAsync(string where, (string, object)[] values, SweepFailures failures, CancellationToken stop)
+    private async Task DeleteObjectsAsync(
+        string where,
+        (string, object)[] values,
+        SweepFailures failures,
+        CancellationToken stop
+    )
     {
         await foreach (var found in OwnObjectsAsync(where, values).ConfigureAwait(false))
         {
-            if (failures.Has(found.Store)) continue;
-            if (found.FormerOf is { } file && !await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false)
-                && (found.MayStillBeWritten || !await IsUselessAsync(found.Store, found.Id, file, stop).ConfigureAwait(false)))
+            if (failures.Has(found.Store))
+                continue;
+            if (
+                found.FormerOf is { } file
+                && !await IsSpareAsync(found.Id, file, failures, stop).ConfigureAwait(false)
+                && (
+                    found.MayStillBeWritten
+                    || !await IsUselessAsync(found.Store, found.Id, file, stop).ConfigureAwait(false)
+                )
+            )
             {
                 continue;
             }
@@ -119,7 +147,8 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             try
             {
                 await stores.Named(found.Store).DeleteAsync(found.Id, stop).ConfigureAwait(false);
-                if (!found.MayStillBeWritten) await ForgetAsync(found.Id).ConfigureAwait(false);
+                if (!found.MayStillBeWritten)
+                    await ForgetAsync(found.Id).ConfigureAwait(false);
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
@@ -133,21 +162,30 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     /// <summary>Since the object was listed, <see cref="ForgetStoreAsync"/> may have made it the very copy that is found sound.</summary>
     private async Task<bool> IsSpareAsync(string id, string file, SweepFailures failures, CancellationToken stop) =>
         await NeedsNoFormerCopyAsync(file, failures, stop).ConfigureAwait(false)
-        && await tables.ReadAsync($"SELECT 1 FROM {tables.Objects} o WHERE o.id = @id AND {tables.IsNeeded}", _ => true, ("id", id))
-            .ConfigureAwait(false) is [];
+        && await tables
+            .ReadAsync(
+                $"SELECT 1 FROM {tables.Objects} o WHERE o.id = @id AND {tables.IsNeeded}",
+                _ => true,
+                ("id", id)
+            )
+            .ConfigureAwait(false)
+            is [];
 
     /// <summary>Whether an object is of a file that was given up, and is itself missing or damaged.</summary>
     private async Task<bool> IsUselessAsync(string store, string key, string id, CancellationToken stop)
     {
-        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file) return false;
+        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { IsGivenUp: true } file)
+            return false;
         var spares = new SpareCopies(contents);
-        return !await spares.IsSoundAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false) && spares.DoubtAbout(file) is null;
+        return !await spares.IsSoundAsync(new SpareCopy(file, store, key), stop).ConfigureAwait(false)
+            && spares.DoubtAbout(file) is null;
     }
 
     /// <summary>True if the file is deleted, or its present copy is sound. One that is not becomes a warning.</summary>
     private async Task<bool> NeedsNoFormerCopyAsync(string id, SweepFailures failures, CancellationToken stop)
     {
-        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file) return true;
+        if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
+            return true;
         try
         {
             return !failures.Has(file.Store) && await contents.CompareAsync(file, stop).ConfigureAwait(false) is null;
@@ -160,10 +198,13 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
     }
 
     private async IAsyncEnumerable<(string Id, string Store, bool MayStillBeWritten, string? FormerOf)> OwnObjectsAsync(
-        string where, (string, object)[] values)
+        string where,
+        (string, object)[] values
+    )
     {
         var any = $"SELECT 1 FROM {tables.Objects} o WHERE {where} LIMIT 1";
-        if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is []) yield break;
+        if (await tables.ReadAsync(any, _ => true, values).ConfigureAwait(false) is [])
+            yield break;
         var (isOwn, ofOwner) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
         var objects = tables.EachAsync(
             $"""
@@ -173,13 +214,18 @@ internal sealed class FileSweeper(FileContents contents, FileTables tables, File
             WHERE o.id > @after AND {where} AND {isOwn}
             """,
             row => (row.GetString(0), row.GetString(1), row.GetBoolean(2), row.IsDBNull(3) ? null : row.GetString(3)),
-            [.. values, .. ofOwner]);
-        await foreach (var found in objects.ConfigureAwait(false)) yield return found;
+            [.. values, .. ofOwner]
+        );
+        await foreach (var found in objects.ConfigureAwait(false))
+            yield return found;
     }
 
-    private Task DeleteRowsAsync(string table, string[] files) => tables.WriteAsync(
-        $"DELETE FROM {table} AS o WHERE {tables.Store.Sql.Among("file", "files")} AND {IsOfNoFile}",
-        ("files", tables.Store.Sql.List(files)));
+    private Task DeleteRowsAsync(string table, string[] files) =>
+        tables.WriteAsync(
+            $"DELETE FROM {table} AS o WHERE {tables.Store.Sql.Among("file", "files")} AND {IsOfNoFile}",
+            ("files", tables.Store.Sql.List(files))
+        );
 
-    private Task ForgetAsync(string id) => tables.WriteAsync($"DELETE FROM {tables.Objects} WHERE id = @id", ("id", id));
+    private Task ForgetAsync(string id) =>
+        tables.WriteAsync($"DELETE FROM {tables.Objects} WHERE id = @id", ("id", id));
 }

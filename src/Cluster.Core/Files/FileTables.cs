@@ -53,71 +53,84 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
 
     /// <summary>The first migration.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        // message: the sequence number of the message that has it; 0 for none, -1 while it is not whole.
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(FilesName)}(
-            id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL, type TEXT NOT NULL,
-            bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
-        """,
-        $"CREATE INDEX IF NOT EXISTS {FilesName}_message ON {store.Table(FilesName)}(room, message)",
-        $"CREATE INDEX IF NOT EXISTS {FilesName}_waiting ON {store.Table(FilesName)}(user_name) WHERE message <= 0",
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(PiecesName)}(
-            file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))
-        """,
-    ];
+        [
+                // message: the sequence number of the message that has it; 0 for none, -1 while it is not whole.
+                $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(FilesName)}(
+                    id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL, type TEXT NOT NULL,
+                    bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
+                """,
+            $"CREATE INDEX IF NOT EXISTS {FilesName}_message ON {store.Table(FilesName)}(room, message)",
+            $"CREATE INDEX IF NOT EXISTS {FilesName}_waiting ON {store.Table(FilesName)}(user_name) WHERE message <= 0",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(PiecesName)}(
+                    file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))
+                """,
+        ];
 
     /// <summary>The second migration.</summary>
     public static IReadOnlyList<string> ForStores(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(ObjectsName)}(
-            id TEXT PRIMARY KEY, file TEXT NOT NULL, store TEXT NOT NULL, state TEXT NOT NULL, owner TEXT NOT NULL, at BIGINT NOT NULL)
-        """,
-        $"CREATE INDEX IF NOT EXISTS {ObjectsName}_file ON {store.Table(ObjectsName)}(file)",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(MarkersName)}(store TEXT PRIMARY KEY, marker TEXT NOT NULL)",
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(OwnersName)}(
-            id TEXT PRIMARY KEY, origin TEXT NOT NULL, seal TEXT NOT NULL, at BIGINT NOT NULL)
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(ObjectsName)}(
+                    id TEXT PRIMARY KEY, file TEXT NOT NULL, store TEXT NOT NULL, state TEXT NOT NULL, owner TEXT NOT NULL, at BIGINT NOT NULL)
+                """,
+            $"CREATE INDEX IF NOT EXISTS {ObjectsName}_file ON {store.Table(ObjectsName)}(file)",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(MarkersName)}(store TEXT PRIMARY KEY, marker TEXT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(OwnersName)}(
+                    id TEXT PRIMARY KEY, origin TEXT NOT NULL, seal TEXT NOT NULL, at BIGINT NOT NULL)
+                """,
+        ];
 
     /// <summary>The third migration.</summary>
     public static IReadOnlyList<string> ForHashes(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(
-            file TEXT PRIMARY KEY, sha256 TEXT NOT NULL, checksums {store.Sql.BlobType} NOT NULL)
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(HashesName)}(
+                    file TEXT PRIMARY KEY, sha256 TEXT NOT NULL, checksums {store.Sql.BlobType} NOT NULL)
+                """,
+        ];
 
     /// <summary>The fourth migration.</summary>
     public static IReadOnlyList<string> ForGivenUp(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(GivenUpName)}(file TEXT PRIMARY KEY)"];
 
     /// <summary>The tool also works on a database that no node of this release has migrated.</summary>
-    public async Task<bool> HasAsync(string table) => _found.GetValueOrDefault(table)
-        || (_found[table] = await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", table)).ConfigureAwait(false) is [> 0]);
+    public async Task<bool> HasAsync(string table) =>
+        _found.GetValueOrDefault(table)
+        || (
+            _found[table] =
+                await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", table)).ConfigureAwait(false)
+                    is [> 0]
+        );
 
     /// <summary>The condition that the row <c>f</c> of <see cref="Files"/> is among <see cref="GivenUp"/>.</summary>
     public async Task<string> IsGivenUpAsync() =>
-        await HasAsync(GivenUp).ConfigureAwait(false) ? $"EXISTS (SELECT 1 FROM {GivenUp} g WHERE g.file = f.id)" : "FALSE";
+        await HasAsync(GivenUp).ConfigureAwait(false)
+            ? $"EXISTS (SELECT 1 FROM {GivenUp} g WHERE g.file = f.id)"
+            : "FALSE";
 
     /// <summary>The condition that the row <c>o</c> of <see cref="Objects"/> is the content of a whole file.</summary>
     public string IsNeeded =>
         $"(o.state = {ObjectState.Current} AND EXISTS (SELECT 1 FROM {Files} f WHERE f.id = o.file AND f.message >= 0))";
 
     /// <summary>The rows <c>f</c> of <see cref="Files"/>, each with its current object <c>o</c> if it has one.</summary>
-    public string FilesWithObjects => $"{Files} f LEFT JOIN {Objects} o ON o.file = f.id AND o.state = {ObjectState.Current}";
+    public string FilesWithObjects =>
+        $"{Files} f LEFT JOIN {Objects} o ON o.file = f.id AND o.state = {ObjectState.Current}";
 
     /// <summary>The condition that a row of <see cref="FilesWithObjects"/> has neither an object nor a piece.</summary>
     public string HasNoContent => $"(o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {Pieces} p WHERE p.file = f.id))";
 
     /// <summary>The condition that a time column, by the database's clock, is older.</summary>
-    public string IsOlder(string column, TimeSpan age) => $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";
+    public string IsOlder(string column, TimeSpan age) =>
+        $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";
 
-    public Task<List<T>> ReadAsync<T>(string sql, Func<DbDataReader, T> read, params (string Name, object Value)[] values) =>
+    public Task<List<T>> ReadAsync<T>(
+        string sql,
+        Func<DbDataReader, T> read,
+        params (string Name, object Value)[] values
+    ) =>
         HostException.OfStoreAsync(() =>
         {
             FaultPoints.Pass(FaultPoints.Sql, sql);
@@ -125,37 +138,53 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
         });
 
     /// <summary>All rows of a query that takes <c>@after</c>, and whose first column is the unique text by which it is ordered.</summary>
-    public async IAsyncEnumerable<T> EachAsync<T>(string sql, Func<DbDataReader, T> read, params (string Name, object Value)[] values)
+    public async IAsyncEnumerable<T> EachAsync<T>(
+        string sql,
+        Func<DbDataReader, T> read,
+        params (string Name, object Value)[] values
+    )
     {
-        for (var after = ""; ;)
+        for (var after = ""; ; )
         {
             var page = await ReadAsync(
-                $"{sql} ORDER BY 1 LIMIT {PageSize}", row => (Key: row.GetString(0), Value: read(row)), [.. values, ("after", after)])
+                    $"{sql} ORDER BY 1 LIMIT {PageSize}",
+                    row => (Key: row.GetString(0), Value: read(row)),
+                    [.. values, ("after", after)]
+                )
                 .ConfigureAwait(false);
-            foreach (var row in page) yield return row.Value;
-            if (page.Count < PageSize) yield break;
+            foreach (var row in page)
+                yield return row.Value;
+            if (page.Count < PageSize)
+                yield break;
             after = page[^1].Key;
         }
     }
 
-    public Task WriteAsync(string sql, params (string Name, object Value)[] values) => WriteAsync([new StoreStatement(sql, values)]);
+    public Task WriteAsync(string sql, params (string Name, object Value)[] values) =>
+        WriteAsync([new StoreStatement(sql, values)]);
 
     /// <summary>In one commit, which may still happen after a failure.</summary>
     public async Task WriteAsync(IReadOnlyList<StoreStatement> statements)
     {
         using var limit = new CancellationTokenSource(s_patience);
-        await HostException.OfStoreAsync(async () =>
-        {
-            FaultPoints.Pass(FaultPoints.Sql, statements[0].Sql);
-            await _writer.Value.WriteAsync(new StatementWork(statements, limit.Token)).WaitAsync(limit.Token).ConfigureAwait(false);
-            FaultPoints.Pass(FaultPoints.Sql, $"after {statements[0].Sql}");
-            return true;
-        }).ConfigureAwait(false);
+        await HostException
+            .OfStoreAsync(async () =>
+            {
+                FaultPoints.Pass(FaultPoints.Sql, statements[0].Sql);
+                await _writer
+                    .Value.WriteAsync(new StatementWork(statements, limit.Token))
+                    .WaitAsync(limit.Token)
+                    .ConfigureAwait(false);
+                FaultPoints.Pass(FaultPoints.Sql, $"after {statements[0].Sql}");
+                return true;
+            })
+            .ConfigureAwait(false);
     }
 
     public void Dispose()
     {
-        if (_writer.IsValueCreated) _writer.Value.Dispose();
+        if (_writer.IsValueCreated)
+            _writer.Value.Dispose();
     }
 }
 

@@ -33,7 +33,8 @@ internal sealed class FileTally
     {
         get
         {
-            lock (_lock) return [.. _problems];
+            lock (_lock)
+                return [.. _problems];
         }
     }
 
@@ -42,7 +43,8 @@ internal sealed class FileTally
     {
         get
         {
-            lock (_lock) return [.. _notes];
+            lock (_lock)
+                return [.. _notes];
         }
     }
 
@@ -69,22 +71,26 @@ internal sealed class FileTally
     {
         lock (_lock)
         {
-            if (++Skipped <= Finding.ToldMax) _problems.Add(problem);
-            else FurtherProblem?.Invoke(problem);
+            if (++Skipped <= Finding.ToldMax)
+                _problems.Add(problem);
+            else
+                FurtherProblem?.Invoke(problem);
         }
     }
 
     /// <summary>The loss of a file that was given up does not count.</summary>
     public void Skip(StoredFile file, string problem)
     {
-        if (!file.IsAccepted(problem)) Skip(problem);
+        if (!file.IsAccepted(problem))
+            Skip(problem);
     }
 
     public void Note(string text)
     {
         lock (_lock)
         {
-            if (_notes.Count < Finding.ToldMax && !_notes.Contains(text)) _notes.Add(text);
+            if (_notes.Count < Finding.ToldMax && !_notes.Contains(text))
+                _notes.Add(text);
         }
     }
 
@@ -94,7 +100,8 @@ internal sealed class FileTally
         try
         {
             bool hasFailed;
-            lock (_lock) hasFailed = _failedStores.Contains(file.Store);
+            lock (_lock)
+                hasFailed = _failedStores.Contains(file.Store);
             if (!hasFailed)
             {
                 await work().ConfigureAwait(false);

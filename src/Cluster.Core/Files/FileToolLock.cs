@@ -9,7 +9,10 @@ internal static class FileToolLock
     /// <exception cref="HostException">Another process has it.</exception>
     public static async Task<IAsyncDisposable> TakeAsync(StoreAddress store)
     {
-        var taken = new HostException(HostFailure.Busy, "Another move or restore of files is running. Wait for it, or stop it.");
+        var taken = new HostException(
+            HostFailure.Busy,
+            "Another move or restore of files is running. Wait for it, or stop it."
+        );
         if (store.File is { } path)
         {
             var file = StoreLocation.RealPathOf(path);
@@ -26,7 +29,10 @@ internal static class FileToolLock
         var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
         try
         {
-            var isOurs = await db.AskAsync("SELECT pg_try_advisory_lock(hashtext(@name))", ("name", $"{store.Schema} files"))
+            var isOurs = await db.AskAsync(
+                    "SELECT pg_try_advisory_lock(hashtext(@name))",
+                    ("name", $"{store.Schema} files")
+                )
                 .ConfigureAwait(false);
             return isOurs is true ? db : throw taken;
         }

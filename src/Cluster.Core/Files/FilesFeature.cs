@@ -7,7 +7,11 @@ namespace ActorCluster.Files;
 
 /// <summary>Gives a node its file stores, and watches them. A store that fails is a warning: the chat goes on without files.</summary>
 internal sealed class FilesFeature(
-    NodeState node, FileContents contents, FileStoreOptions options, IReadOnlyList<string> secrets) : NodeFeature
+    NodeState node,
+    FileContents contents,
+    FileStoreOptions options,
+    IReadOnlyList<string> secrets
+) : NodeFeature
 {
     private static readonly TimeSpan s_countEvery = TimeSpan.FromHours(1);
 
@@ -16,12 +20,22 @@ internal sealed class FilesFeature(
     private long? _countedAt;
 
     public override IEnumerable<string?> Warnings =>
-        [.. contents.Stores.Others.Select(store => store.Warning), contents.Lost.Warning, .. _ofUse, .. TakesCensus() ? _census : []];
+        [
+            .. contents.Stores.Others.Select(store => store.Warning),
+            contents.Lost.Warning,
+            .. _ofUse,
+            .. TakesCensus() ? _census : [],
+        ];
 
     public override void Configure(NodeContext context)
     {
-        contents.Stores.Configure(options, context.Services.GetService<S3Support>(), context.Services.GetServices<IFileStore>());
-        foreach (var store in contents.Stores.Others) (store.MayMark, store.ReportedAtLeast) = (true, 3 * node.Times.DiagnosticsInterval);
+        contents.Stores.Configure(
+            options,
+            context.Services.GetService<S3Support>(),
+            context.Services.GetServices<IFileStore>()
+        );
+        foreach (var store in contents.Stores.Others)
+            (store.MayMark, store.ReportedAtLeast) = (true, 3 * node.Times.DiagnosticsInterval);
         contents.Owners.Secrets = secrets;
         contents.Owners.IsNode = true;
         contents.MayLeaveDatabase = () => node.MemberWithout(FileStores.Capability) is null;
@@ -41,29 +55,39 @@ internal sealed class FilesFeature(
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var every = node.Times.FileStoreInterval;
-        context.Run(new("file-stores", "The file stores are not watched", every, WatchAsync)
-        {
-            StepMax = TimeSpan.FromHours(1),
-            FirstAfter = TimeSpan.Zero,
-            Clock = node.Clock,
-        });
-        if (contents.Stores.Others.Count == 0) return;
-        context.Run(new("file-census", "Objects that the database does not know are not found", every, TakeCensusAsync)
-        {
-            IsHere = TakesCensus,
-            StepMax = TimeSpan.FromHours(1),
-            FirstAfter = TimeSpan.FromSeconds(1),
-            Clock = node.Clock,
-        });
+        context.Run(
+            new("file-stores", "The file stores are not watched", every, WatchAsync)
+            {
+                StepMax = TimeSpan.FromHours(1),
+                FirstAfter = TimeSpan.Zero,
+                Clock = node.Clock,
+            }
+        );
+        if (contents.Stores.Others.Count == 0)
+            return;
+        context.Run(
+            new("file-census", "Objects that the database does not know are not found", every, TakeCensusAsync)
+            {
+                IsHere = TakesCensus,
+                StepMax = TimeSpan.FromHours(1),
+                FirstAfter = TimeSpan.FromSeconds(1),
+                Clock = node.Clock,
+            }
+        );
     }
 
     private bool TakesCensus() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
-        if (contents.Stores.Others.Count > 0) await contents.Owners.ClaimAsync().ConfigureAwait(false);
-        if (_ofUse.Length > 0 || contents.Stores.WasAskedForUnknown
-            || _countedAt is not { } countedAt || node.Clock.GetElapsedTime(countedAt) >= s_countEvery)
+        if (contents.Stores.Others.Count > 0)
+            await contents.Owners.ClaimAsync().ConfigureAwait(false);
+        if (
+            _ofUse.Length > 0
+            || contents.Stores.WasAskedForUnknown
+            || _countedAt is not { } countedAt
+            || node.Clock.GetElapsedTime(countedAt) >= s_countEvery
+        )
         {
             await CountAsync().ConfigureAwait(false);
         }
@@ -83,7 +107,12 @@ internal sealed class FilesFeature(
     {
         contents.Stores.WasAskedForUnknown = false;
         var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
-        _ofUse = [.. use.Select(store => contents.Stores.FaultOf(store.Store)).Append(FileInventory.BorrowedWarning(use)).OfType<string>()];
+        _ofUse =
+        [
+            .. use.Select(store => contents.Stores.FaultOf(store.Store))
+                .Append(FileInventory.BorrowedWarning(use))
+                .OfType<string>(),
+        ];
         _countedAt = node.Clock.GetTimestamp();
     }
 
@@ -91,7 +120,8 @@ internal sealed class FilesFeature(
     private async Task<NextStep> TakeCensusAsync(CancellationToken stop)
     {
         var usable = contents.Stores.Others.Where(store => store.IsUsable);
-        _census = await Task.WhenAll(usable.Select(store => contents.Strays.WarningAsync(store, stop))).ConfigureAwait(false);
+        _census = await Task.WhenAll(usable.Select(store => contents.Strays.WarningAsync(store, stop)))
+            .ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }
 }

@@ -12,47 +12,62 @@ internal sealed class FolderFileStore(string folder) : IListedFileStore
 
     public string Name => Called;
 
-    public Task WriteAsync(string key, Stream content, long length, CancellationToken cancel) => Task.Run(
-        async () =>
-        {
-            var below = Directory.CreateDirectory(Path.Combine(Existing(), key[..2])).FullName;
-            await Disk.WriteAsync(PathOf(key), content, length, cancel).ConfigureAwait(false);
-            Disk.FlushFolder(below);
-            Disk.FlushFolder(folder);
-        },
-        cancel);
-
-    public Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel) => Task.Run<Stream?>(
-        () =>
-        {
-            try
+    public Task WriteAsync(string key, Stream content, long length, CancellationToken cancel) =>
+        Task.Run(
+            async () =>
             {
-                return new FileStream(PathOf(key), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0)
+                var below = Directory.CreateDirectory(Path.Combine(Existing(), key[..2])).FullName;
+                await Disk.WriteAsync(PathOf(key), content, length, cancel).ConfigureAwait(false);
+                Disk.FlushFolder(below);
+                Disk.FlushFolder(folder);
+            },
+            cancel
+        );
+
+    public Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel) =>
+        Task.Run<Stream?>(
+            () =>
+            {
+                try
                 {
-                    Position = offset,
-                };
-            }
-            catch (Exception cause) when (cause is FileNotFoundException or DirectoryNotFoundException)
-            {
-                return null;
-            }
-        },
-        cancel);
+                    return new FileStream(
+                        PathOf(key),
+                        FileMode.Open,
+                        FileAccess.Read,
+                        FileShare.ReadWrite | FileShare.Delete,
+                        bufferSize: 0
+                    )
+                    {
+                        Position = offset,
+                    };
+                }
+                catch (Exception cause) when (cause is FileNotFoundException or DirectoryNotFoundException)
+                {
+                    return null;
+                }
+            },
+            cancel
+        );
 
-    public Task DeleteAsync(string key, CancellationToken cancel) => Task.Run(() => Disk.DeleteFile(PathOf(key)), cancel);
+    public Task DeleteAsync(string key, CancellationToken cancel) =>
+        Task.Run(() => Disk.DeleteFile(PathOf(key)), cancel);
 
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
     {
         var folders = await Task.Run(() => Directory.GetDirectories(Existing(), "??"), cancel).ConfigureAwait(false);
         foreach (var below in folders)
         {
-            var files = await Task.Run(() => Directory.GetFiles(below, $"{Path.GetFileName(below)}*"), cancel).ConfigureAwait(false);
-            foreach (var file in files) yield return Path.GetFileName(file);
+            var files = await Task.Run(() => Directory.GetFiles(below, $"{Path.GetFileName(below)}*"), cancel)
+                .ConfigureAwait(false);
+            foreach (var file in files)
+                yield return Path.GetFileName(file);
         }
     }
 
     private string Existing() =>
-        Directory.Exists(folder) ? folder : throw new DirectoryNotFoundException($"{folder} does not exist. Make it, or mount its share.");
+        Directory.Exists(folder)
+            ? folder
+            : throw new DirectoryNotFoundException($"{folder} does not exist. Make it, or mount its share.");
 
     private string PathOf(string key) => Path.Combine(folder, key[..2], key);
 }

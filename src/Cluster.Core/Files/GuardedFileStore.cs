@@ -39,19 +39,26 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public bool IsUsable => _probeFault is null;
 
     /// <summary>Why it fails now, or has failed lately; null if it works.</summary>
-    public string? Warning => _probeFault
-        ?? (_fault is { } last && Stopwatch.GetElapsedTime(last.At) < (last.IsOver ? ReportedAtLeast : s_reportedFor) ? last.Text : null);
+    public string? Warning =>
+        _probeFault
+        ?? (
+            _fault is { } last && Stopwatch.GetElapsedTime(last.At) < (last.IsOver ? ReportedAtLeast : s_reportedFor)
+                ? last.Text
+                : null
+        );
 
     /// <summary>Checks the marker. Callers share one check, so that a share that hangs blocks only one thread.</summary>
     public async Task ProbeAsync()
     {
         Task probe;
-        lock (_lock) probe = _probe is { IsCompleted: false } ? _probe : _probe = Task.Run(() => _marker.ExpectAsync(MayMark));
+        lock (_lock)
+            probe = _probe is { IsCompleted: false } ? _probe : _probe = Task.Run(() => _marker.ExpectAsync(MayMark));
         try
         {
             await probe.WaitAsync(s_answersWithin).ConfigureAwait(false);
             _probeFault = null;
-            if (_fault is { IsSilence: true } silence) silence.IsOver = true;
+            if (_fault is { IsSilence: true } silence)
+                silence.IsOver = true;
         }
         catch (Exception cause) when (cause is not HostException)
         {
@@ -66,7 +73,11 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     {
         var recorded = await _marker.RecordedAsync().ConfigureAwait(false);
         var isThere = false;
-        await GuardAsync("marker", async () => isThere = await _marker.IsThereAsync(recorded).ConfigureAwait(false), default)
+        await GuardAsync(
+                "marker",
+                async () => isThere = await _marker.IsThereAsync(recorded).ConfigureAwait(false),
+                default
+            )
             .ConfigureAwait(false);
         return isThere;
     }
@@ -77,10 +88,12 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     public async Task<Func<Task>> BeginMarkingAsync()
     {
         var key = "";
-        await GuardAsync("marker", async () => key = await _marker.WriteAsync().ConfigureAwait(false), default).ConfigureAwait(false);
+        await GuardAsync("marker", async () => key = await _marker.WriteAsync().ConfigureAwait(false), default)
+            .ConfigureAwait(false);
         return async () =>
         {
-            await tables.WriteAsync($"DELETE FROM {tables.Markers} WHERE store = @row", ("row", StoreMarker.ForgottenRow(Name)))
+            await tables
+                .WriteAsync($"DELETE FROM {tables.Markers} WHERE store = @row", ("row", StoreMarker.ForgottenRow(Name)))
                 .ConfigureAwait(false);
             await _marker.RecordAsync(key).ConfigureAwait(false);
         };
@@ -89,8 +102,13 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <summary>For a store that was in use, and now has only this database's objects. The id stays, and with it the heir.</summary>
     public async Task EndEarlierUseAsync()
     {
-        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } key || !StoreMarker.IsOfUsedStore(key)) return;
-        await GuardAsync("marker", async () => key = await _marker.WriteAsync(id: StoreMarker.IdOf(key)).ConfigureAwait(false), default)
+        if (await _marker.RecordedAsync().ConfigureAwait(false) is not { } key || !StoreMarker.IsOfUsedStore(key))
+            return;
+        await GuardAsync(
+                "marker",
+                async () => key = await _marker.WriteAsync(id: StoreMarker.IdOf(key)).ConfigureAwait(false),
+                default
+            )
             .ConfigureAwait(false);
         await _marker.RecordAsync(key).ConfigureAwait(false);
     }
@@ -131,14 +149,16 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// <exception cref="HostException">The store has failed, or the database is retired.</exception>
     public async Task ExpectChangeableAsync()
     {
-        if (await WhyNoChangeAsync().ConfigureAwait(false) is { } why) throw HostException.OfFileStore(Name, why);
+        if (await WhyNoChangeAsync().ConfigureAwait(false) is { } why)
+            throw HostException.OfFileStore(Name, why);
     }
 
     public async Task WriteAsync(string key, Stream content, long length, CancellationToken cancel)
     {
         await ExpectChangeableAsync().ConfigureAwait(false);
         await GuardAsync(key, () => store.WriteAsync(key, content, length, cancel), cancel).ConfigureAwait(false);
-        if (_fault is { } last) last.IsOver = true;
+        if (_fault is { } last)
+            last.IsOver = true;
     }
 
     /// <exception cref="HostException">
@@ -146,56 +166,84 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
     /// </exception>
     public async Task<Stream?> OpenAsync(string key, long offset, long length, CancellationToken cancel)
     {
-        if (_probeFault is not null) await ProbeAsync().ConfigureAwait(false);
+        if (_probeFault is not null)
+            await ProbeAsync().ConfigureAwait(false);
         Stream? content = null;
         await GuardAsync(
-            key,
-            async () => content = await store.OpenAsync(Checked(key), offset, length, cancel).WaitAsync(s_answersWithin, cancel)
-                .ConfigureAwait(false),
-            cancel, onOneObject: "read").ConfigureAwait(false);
-        if (content is null) await ProbeAsync().ConfigureAwait(false);
+                key,
+                async () =>
+                    content = await store
+                        .OpenAsync(Checked(key), offset, length, cancel)
+                        .WaitAsync(s_answersWithin, cancel)
+                        .ConfigureAwait(false),
+                cancel,
+                onOneObject: "read"
+            )
+            .ConfigureAwait(false);
+        if (content is null)
+            await ProbeAsync().ConfigureAwait(false);
         return content;
     }
 
     /// <summary>Makes the failure of a stream of <see cref="OpenAsync"/> the <see cref="Warning"/>.</summary>
     public void BrokeOff(string key, Exception cause) =>
-        _fault = new Fault(Describe($"cannot read the object {key}", cause), Stopwatch.GetTimestamp(), IsSilence: false, Of: default);
+        _fault = new Fault(
+            Describe($"cannot read the object {key}", cause),
+            Stopwatch.GetTimestamp(),
+            IsSilence: false,
+            Of: default
+        );
 
     /// <inheritdoc cref="OpenAsync" path="/exception" />
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
         await ExpectChangeableAsync().ConfigureAwait(false);
-        await GuardAsync(key, () => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel), cancel, "delete")
+        await GuardAsync(
+                key,
+                () => store.DeleteAsync(Checked(key), cancel).WaitAsync(4 * s_answersWithin, cancel),
+                cancel,
+                "delete"
+            )
             .ConfigureAwait(false);
     }
 
     /// <summary>The keys of the files' objects that it has; none if it cannot list them. It needs no marker, and so no database.</summary>
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        if (store is not IListedFileStore listed) yield break;
+        if (store is not IListedFileStore listed)
+            yield break;
         await using var keys = listed.KeysAsync(cancel).GetAsyncEnumerator(cancel);
         while (true)
         {
             var hasMore = false;
-            await GuardAsync("list", async () => hasMore = await keys.MoveNextAsync().ConfigureAwait(false), cancel).ConfigureAwait(false);
-            if (!hasMore) yield break;
-            if (IsOfFile(keys.Current)) yield return keys.Current;
+            await GuardAsync("list", async () => hasMore = await keys.MoveNextAsync().ConfigureAwait(false), cancel)
+                .ConfigureAwait(false);
+            if (!hasMore)
+                yield break;
+            if (IsOfFile(keys.Current))
+                yield return keys.Current;
         }
     }
 
     public static bool IsOfFile(string key) => key.Length == 32 && key.All(char.IsAsciiHexDigitLower);
 
     /// <summary>Keys come from the database, and whoever can write there must not reach other paths by them.</summary>
-    public static string Checked(string key) => key.Length is > 2 and <= 32 && key.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
-        ? key
-        : throw new InvalidDataException("The database names an object by no valid key.");
+    public static string Checked(string key) =>
+        key.Length is > 2 and <= 32 && key.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
+            ? key
+            : throw new InvalidDataException("The database names an object by no valid key.");
 
     private async Task<Heirship> HeirshipAsync()
     {
         var heirship = Heirship.Undisputed;
-        await GuardAsync("heir", async () => heirship = await _heir.ReadAsync().WaitAsync(s_answersWithin).ConfigureAwait(false), default)
+        await GuardAsync(
+                "heir",
+                async () => heirship = await _heir.ReadAsync().WaitAsync(s_answersWithin).ConfigureAwait(false),
+                default
+            )
             .ConfigureAwait(false);
-        if (heirship == Heirship.Unconfirmed) await ProbeAsync().ConfigureAwait(false); // An empty mount point has no token either.
+        if (heirship == Heirship.Unconfirmed)
+            await ProbeAsync().ConfigureAwait(false); // An empty mount point has no token either.
         return heirship;
     }
 
@@ -210,9 +258,12 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
             FaultPoints.Pass("store", key);
             await call().ConfigureAwait(false);
             FaultPoints.Pass("after store", key);
-            if (onOneObject is null) return;
-            lock (_lock) _silent.Clear();
-            if (_fault is { } last && last.Of == (onOneObject, key)) last.IsOver = true;
+            if (onOneObject is null)
+                return;
+            lock (_lock)
+                _silent.Clear();
+            if (_fault is { } last && last.Of == (onOneObject, key))
+                last.IsOver = true;
         }
         catch (Exception cause) when (cause is not (UploadException or DownloadException or HostException))
         {
@@ -220,7 +271,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
             // While the marker can be read, the store works.
             var isOfOneObject = onOneObject is not null && (!IsSilence(cause) || IsAmongFirstSilent(key));
-            if (isOfOneObject) await ProbeAsync().ConfigureAwait(false);
+            if (isOfOneObject)
+                await ProbeAsync().ConfigureAwait(false);
             var text = Describe(isOfOneObject ? $"cannot {onOneObject} the object {key}" : "cannot be used", cause);
             _fault = new Fault(text, Stopwatch.GetTimestamp(), IsSilence(cause) && !isOfOneObject, (onOneObject, key));
             throw HostException.OfFileStore(Name, text, isOfOneObject);
@@ -229,7 +281,8 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
 
     private bool IsAmongFirstSilent(string key)
     {
-        lock (_lock) return _silent.Contains(key) || (_silent.Count < SilentObjectsMax && _silent.Add(key));
+        lock (_lock)
+            return _silent.Contains(key) || (_silent.Count < SilentObjectsMax && _silent.Add(key));
     }
 
     private static bool IsSilence(Exception cause) => cause is TimeoutException or OperationCanceledException;
@@ -242,8 +295,11 @@ internal sealed class GuardedFileStore(IFileStore store, FileTables tables, File
         var reason = IsSilence(cause)
             ? "It does not answer"
             : StoreErrors.WithCauses(cause).Replace(", see inner exception", "").TrimEnd('.');
-        var advice = IsOfTls(cause) ? " Check that its port speaks HTTPS, and that this machine trusts its certificate." : "";
-        if ((store as IListedFileStore)?.CodeOf(cause) is { } code) reason += $" ({code})";
+        var advice = IsOfTls(cause)
+            ? " Check that its port speaks HTTPS, and that this machine trusts its certificate."
+            : "";
+        if ((store as IListedFileStore)?.CodeOf(cause) is { } code)
+            reason += $" ({code})";
         return $"The file store '{Name}' {what}: {reason}.{advice}";
     }
 

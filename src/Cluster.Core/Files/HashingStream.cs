@@ -25,7 +25,8 @@ internal sealed class HashingStream(Stream source, PieceChecksums? checksums = n
 
     protected override void Dispose(bool disposing)
     {
-        if (disposing) _hash.Dispose();
+        if (disposing)
+            _hash.Dispose();
         base.Dispose(disposing);
     }
 }

@@ -16,34 +16,45 @@ internal sealed class LostFiles
     private long _turns;
     private DateTimeOffset _restsUntil;
 
-    public string? Warning => _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault() is { Value: { } first, Key: var file }
-        ? (first.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{first.Store}'")
-            + " has lost the content of a file, or damaged it. " + (FileStores.IsOfApplication(first.Store)
-                ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
-                : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}")
-        : null;
+    public string? Warning =>
+        _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault() is { Value: { } first, Key: var file }
+            ? (first.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{first.Store}'")
+                + " has lost the content of a file, or damaged it. "
+                + (
+                    FileStores.IsOfApplication(first.Store)
+                        ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
+                        : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}"
+                )
+            : null;
 
     public void Add(StoredFile file, string key)
     {
-        if (file.IsGivenUp) return;
+        if (file.IsGivenUp)
+            return;
         _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _added)));
-        if (_files.ToArray() is { Length: > CountMax } all) _files.TryRemove(all.MinBy(entry => entry.Value.Number));
+        if (_files.ToArray() is { Length: > CountMax } all)
+            _files.TryRemove(all.MinBy(entry => entry.Value.Number));
     }
 
     /// <summary>Forgets those that are back, given up or deleted. The damaged ones are compared in turns. One caller at a time.</summary>
     public async Task CheckAsync(FileContents contents, TimeProvider clock, CancellationToken stop)
     {
         var now = clock.GetUtcNow();
-        if (_restsUntil < now) _restsUntil = now;
+        if (_restsUntil < now)
+            _restsUntil = now;
         foreach (var (id, entry) in _files.ToArray().OrderBy(entry => entry.Value.LastTurn))
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { IsGivenUp: false } file)
             {
-                if (_restsUntil - now > TimeSpan.FromSeconds(30) || await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null)
+                if (
+                    _restsUntil - now > TimeSpan.FromSeconds(30)
+                    || await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null
+                )
                     continue;
                 _restsUntil += TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
                 entry.LastTurn = ++_turns;
-                if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null) continue;
+                if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null)
+                    continue;
             }
 
             _files.TryRemove(id, out _);

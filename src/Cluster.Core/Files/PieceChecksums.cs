@@ -17,7 +17,8 @@ internal sealed class PieceChecksums
     private int _lastPieceBytes;
 
     /// <summary>Whether a piece has the first of these checksums.</summary>
-    public static bool Match(ReadOnlySpan<byte> piece, ReadOnlySpan<byte> checksums) => checksums.StartsWith(Stored(Continue(0, piece)));
+    public static bool Match(ReadOnlySpan<byte> piece, ReadOnlySpan<byte> checksums) =>
+        checksums.StartsWith(Stored(Continue(0, piece)));
 
     public void Append(ReadOnlySpan<byte> content)
     {
@@ -27,7 +28,8 @@ internal sealed class PieceChecksums
             _ofLastPiece = Continue(_ofLastPiece, content[..count]);
             _lastPieceBytes += count;
             content = content[count..];
-            if (_lastPieceBytes < ForwardStream.PieceBytes) continue;
+            if (_lastPieceBytes < ForwardStream.PieceBytes)
+                continue;
             _ofFullPieces.Write(Stored(_ofLastPiece));
             (_ofLastPiece, _lastPieceBytes) = (0, 0);
         }
@@ -41,7 +43,8 @@ internal sealed class PieceChecksums
         var crc = ~checksum;
         for (; content.Length >= sizeof(ulong); content = content[sizeof(ulong)..])
             crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(content));
-        foreach (var last in content) crc = BitOperations.Crc32C(crc, last);
+        foreach (var last in content)
+            crc = BitOperations.Crc32C(crc, last);
         return ~crc;
     }
 

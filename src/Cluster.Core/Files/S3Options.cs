@@ -37,13 +37,19 @@ public sealed class S3Options
         const string Section = "Cluster:Files:S3";
         if (Bucket.Length == 0)
         {
-            if ($"{Url}{AccessKey}{Prefix}".Length > 0) yield return $"{Section}:Bucket is missing; give the name of an existing bucket.";
+            if ($"{Url}{AccessKey}{Prefix}".Length > 0)
+                yield return $"{Section}:Bucket is missing; give the name of an existing bucket.";
             yield break;
         }
 
         if (!Bucket.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_'))
             yield return $"{Section}:Bucket is '{Bucket}'; give only the bucket's name, and a folder in it as {Section}:Prefix.";
-        if (Url.Length > 0 && !(Uri.TryCreate(Url, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "" }))
+        if (
+            Url.Length > 0
+            && !(
+                Uri.TryCreate(Url, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "" }
+            )
+        )
             yield return $"{Section}:Url is no http or https address without a password; give one such as https://s3.example.com.";
         if (Region.Length == 0 || !Region.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
             yield return $"{Section}:Region is '{Region}'; give one such as eu-central-1.";

@@ -27,15 +27,32 @@ internal sealed class SpareCopies(FileContents contents)
 
     /// <summary>Why a file for which nothing was found may still have a sound copy; null if it has none.</summary>
     public string? DoubtAbout(StoredFile file) =>
-        ((string?[])[_doubts.GetValueOrDefault(file.Id), _doubtOfUnknown, file.Store == DatabaseFileStore.Called ? _doubtOfRestore : null])
-        .OfType<string>().ToList() is [_, ..] doubts ? string.Join(' ', doubts) : null;
+        (
+            (string?[])
+                [
+                    _doubts.GetValueOrDefault(file.Id),
+                    _doubtOfUnknown,
+                    file.Store == DatabaseFileStore.Called ? _doubtOfRestore : null,
+                ]
+        )
+            .OfType<string>()
+            .ToList()
+            is [_, ..] doubts
+            ? string.Join(' ', doubts)
+            : null;
 
     /// <summary>The newest former copy that opens, which is not read first.</summary>
-    public async Task<DownloadStream?> OpenFormerAsync(StoredFile file, long offset, long length, CancellationToken cancel)
+    public async Task<DownloadStream?> OpenFormerAsync(
+        StoredFile file,
+        long offset,
+        long length,
+        CancellationToken cancel
+    )
     {
         foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
         {
-            if (await TryOpenAsync(copy, offset, length, cancel).ConfigureAwait(false) is { } content) return content;
+            if (await TryOpenAsync(copy, offset, length, cancel).ConfigureAwait(false) is { } content)
+                return content;
         }
 
         return null;
@@ -52,7 +69,8 @@ internal sealed class SpareCopies(FileContents contents)
     {
         foreach (var copy in await FormerAsync(file).ConfigureAwait(false))
         {
-            if (await IsSoundAsync(copy, cancel).ConfigureAwait(false)) return copy;
+            if (await IsSoundAsync(copy, cancel).ConfigureAwait(false))
+                return copy;
         }
 
         return null;
@@ -69,12 +87,17 @@ internal sealed class SpareCopies(FileContents contents)
     /// <summary>The objects without a row that are one of these files, as after <c>forget</c> or a restore.</summary>
     /// <remarks>One that has the length of a file without a hash is only a doubt, unless it is <see cref="Recognised"/>.</remarks>
     public async IAsyncEnumerable<SpareCopy> FindUnknownAsync(
-        IReadOnlyList<StoredFile> files, [EnumeratorCancellation] CancellationToken cancel)
+        IReadOnlyList<StoredFile> files,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        if (files.Count == 0) yield break;
+        if (files.Count == 0)
+            yield break;
         var (byLength, longest) = (files.ToLookup(file => file.Bytes), files.Max(file => file.Bytes));
-        if (await contents.Stores.WhyOneIsLackingAsync().ConfigureAwait(false) is { } why) NotSearched(why);
-        if (await contents.Places.HasLeftFilesAsync().ConfigureAwait(false)) _doubtOfRestore = StorePlaces.LeftFilesAdvice;
+        if (await contents.Stores.WhyOneIsLackingAsync().ConfigureAwait(false) is { } why)
+            NotSearched(why);
+        if (await contents.Places.HasLeftFilesAsync().ConfigureAwait(false))
+            _doubtOfRestore = StorePlaces.LeftFilesAdvice;
         foreach (var store in contents.Stores.Others)
         {
             Dictionary<string, SpareCopy> found = [];
@@ -82,13 +105,19 @@ internal sealed class SpareCopies(FileContents contents)
             {
                 await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
                 {
-                    if (await ReadUnknownAsync(store, key, longest + 1, cancel).ConfigureAwait(false) is not var (hash, bytes)) continue;
+                    if (
+                        await ReadUnknownAsync(store, key, longest + 1, cancel).ConfigureAwait(false)
+                        is not var (hash, bytes)
+                    )
+                        continue;
                     foreach (var copy in byLength[bytes].Select(file => new SpareCopy(file, store.Name, key)))
                     {
-                        if (Is(copy, hash)) found.TryAdd(copy.File.Id, copy);
+                        if (Is(copy, hash))
+                            found.TryAdd(copy.File.Id, copy);
                     }
 
-                    if (found.Count == files.Count) break;
+                    if (found.Count == files.Count)
+                        break;
                 }
             }
             catch (HostException cause) when (cause.FileStore is not null)
@@ -97,7 +126,8 @@ internal sealed class SpareCopies(FileContents contents)
                 NotSearched(cause.Message);
             }
 
-            foreach (var copy in found.Values) yield return copy;
+            foreach (var copy in found.Values)
+                yield return copy;
         }
 
         void NotSearched(string cause) => _doubtOfUnknown ??= $"Unknown objects were not searched for it: {cause}";
@@ -109,14 +139,16 @@ internal sealed class SpareCopies(FileContents contents)
     {
         List<(string, long)> objects = [];
         var tables = contents.Tables;
-        var longest = await tables.ReadAsync($"SELECT coalesce(max(bytes), 0) FROM {tables.Files}", row => row.GetInt64(0))
+        var longest = await tables
+            .ReadAsync($"SELECT coalesce(max(bytes), 0) FROM {tables.Files}", row => row.GetInt64(0))
             .ConfigureAwait(false);
         foreach (var store in contents.Stores.Others.Where(_ => longest is [> 0]))
         {
             await store.ProbeAsync().ConfigureAwait(false);
             await foreach (var key in contents.Strays.WithoutRowAsync(store, cancel).ConfigureAwait(false))
             {
-                if (await ReadUnknownAsync(store, key, longest[0] + 1, cancel).ConfigureAwait(false) is { } found) objects.Add(found);
+                if (await ReadUnknownAsync(store, key, longest[0] + 1, cancel).ConfigureAwait(false) is { } found)
+                    objects.Add(found);
             }
         }
 
@@ -127,7 +159,8 @@ internal sealed class SpareCopies(FileContents contents)
     public async Task<bool> TryReadAsync(SpareCopy copy, Func<Stream, Task> read, CancellationToken cancel)
     {
         await using var content = await TryOpenAsync(copy, 0, copy.File.Bytes, cancel).ConfigureAwait(false);
-        if (content is null) return false;
+        if (content is null)
+            return false;
         try
         {
             await read(content).ConfigureAwait(false);
@@ -135,7 +168,8 @@ internal sealed class SpareCopies(FileContents contents)
         }
         catch (DownloadException cause)
         {
-            if (cause.InnerException is not null) Doubt(copy, cause);
+            if (cause.InnerException is not null)
+                Doubt(copy, cause);
             return false;
         }
     }
@@ -146,7 +180,11 @@ internal sealed class SpareCopies(FileContents contents)
         var file = copy.File;
         if (copy.Store != DatabaseFileStore.Called || target is not DatabaseFileStore)
         {
-            return await TryReadAsync(copy, content => contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel), cancel)
+            return await TryReadAsync(
+                    copy,
+                    content => contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel),
+                    cancel
+                )
                 .ConfigureAwait(false);
         }
 
@@ -160,14 +198,18 @@ internal sealed class SpareCopies(FileContents contents)
     /// </summary>
     private async Task<List<SpareCopy>> FormerAsync(StoredFile file)
     {
-        var objects = await contents.Tables.ReadAsync(
-            $"""
-            SELECT store, id, state = {ObjectState.Pending} FROM {contents.Tables.Objects}
-            WHERE file = @file AND state <> {ObjectState.Current} AND store <> '{DatabaseFileStore.Called}' ORDER BY at DESC
-            """,
-            row => (Copy: new SpareCopy(file, row.GetString(0), row.GetString(1)), IsPending: row.GetBoolean(2)), ("file", file.Id))
+        var objects = await contents
+            .Tables.ReadAsync(
+                $"""
+                SELECT store, id, state = {ObjectState.Pending} FROM {contents.Tables.Objects}
+                WHERE file = @file AND state <> {ObjectState.Current} AND store <> '{DatabaseFileStore.Called}' ORDER BY at DESC
+                """,
+                row => (Copy: new SpareCopy(file, row.GetString(0), row.GetString(1)), IsPending: row.GetBoolean(2)),
+                ("file", file.Id)
+            )
             .ConfigureAwait(false);
-        if (file.Store != DatabaseFileStore.Called) objects.Add((new(file, DatabaseFileStore.Called, file.Id), IsPending: false));
+        if (file.Store != DatabaseFileStore.Called)
+            objects.Add((new(file, DatabaseFileStore.Called, file.Id), IsPending: false));
         return [.. objects.OrderBy(found => found.IsPending).Select(found => found.Copy)];
     }
 
@@ -175,22 +217,31 @@ internal sealed class SpareCopies(FileContents contents)
     private bool Is(SpareCopy copy, string hash)
     {
         var id = copy.File.Id;
-        if (HashOf(copy.File) is { } wanted) return hash == wanted;
-        if (Recognised.GetValueOrDefault(id) == copy.Key) return true;
+        if (HashOf(copy.File) is { } wanted)
+            return hash == wanted;
+        if (Recognised.GetValueOrDefault(id) == copy.Key)
+            return true;
         _doubts.TryAdd(
-            id, $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has its length. Look at that. "
-            + $"If it is the file, run put-back with --take {id}={copy.Key}.");
+            id,
+            $"It has no hash, and the unknown object {copy.Key} in the store '{copy.Store}' has its length. Look at that. "
+                + $"If it is the file, run put-back with --take {id}={copy.Key}."
+        );
         return false;
     }
 
     /// <summary>Reads at most that length. Null for an object that is gone or cannot be read.</summary>
     private async Task<(string Sha256, long Bytes)?> ReadUnknownAsync(
-        GuardedFileStore store, string key, long length, CancellationToken cancel)
+        GuardedFileStore store,
+        string key,
+        long length,
+        CancellationToken cancel
+    )
     {
         try
         {
             await using var content = await store.OpenAsync(key, 0, length, cancel).ConfigureAwait(false);
-            if (content is null) return null;
+            if (content is null)
+                return null;
             await using var hashed = new HashingStream(content);
             await using var part = new DownloadStream(hashed, length, store.Name) { MayEndEarly = true };
             await part.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel).ConfigureAwait(false);
@@ -208,7 +259,10 @@ internal sealed class SpareCopies(FileContents contents)
     {
         try
         {
-            var content = await contents.Stores.Recorded(copy.Store).OpenAsync(copy.Key, offset, length, cancel).ConfigureAwait(false);
+            var content = await contents
+                .Stores.Recorded(copy.Store)
+                .OpenAsync(copy.Key, offset, length, cancel)
+                .ConfigureAwait(false);
             var sha256 = length == copy.File.Bytes ? HashOf(copy.File) : null;
             return content is null ? null : new DownloadStream(content, length, copy.Store, sha256 ?? "");
         }

@@ -36,10 +36,16 @@ internal sealed class StoreHeir(IFileStore store, FileTables tables)
         var (ids, _) = await RecordedAsync().ConfigureAwait(false);
         var token = $"{ids[0]}{RandomNumberGenerator.GetHexString(TokenLength, lowercase: true)}"[..TokenLength];
         foreach (var id in ids)
-            await store.WriteAsync(KeyOf(id), new MemoryStream(Encoding.ASCII.GetBytes(token)), TokenLength, default).ConfigureAwait(false);
-        await tables.WriteAsync(
-            $"INSERT INTO {tables.Markers}(store, marker) VALUES(@row, @token) ON CONFLICT (store) DO UPDATE SET marker = @token",
-            ("row", Row), ("token", token)).ConfigureAwait(false);
+            await store
+                .WriteAsync(KeyOf(id), new MemoryStream(Encoding.ASCII.GetBytes(token)), TokenLength, default)
+                .ConfigureAwait(false);
+        await tables
+            .WriteAsync(
+                $"INSERT INTO {tables.Markers}(store, marker) VALUES(@row, @token) ON CONFLICT (store) DO UPDATE SET marker = @token",
+                ("row", Row),
+                ("token", token)
+            )
+            .ConfigureAwait(false);
     }
 
     public async Task<Heirship> ReadAsync()
@@ -49,9 +55,13 @@ internal sealed class StoreHeir(IFileStore store, FileTables tables)
         foreach (var id in ids)
         {
             await using var content = await store.OpenAsync(KeyOf(id), 0, TokenLength, default).ConfigureAwait(false);
-            if (content is null && id == ids[0] && own?.StartsWith(id, StringComparison.Ordinal) == true) return Heirship.Unconfirmed;
-            if (content is not null && await content.ReadAtLeastAsync(token, TokenLength, false).ConfigureAwait(false) == TokenLength
-                && Encoding.ASCII.GetString(token) != own)
+            if (content is null && id == ids[0] && own?.StartsWith(id, StringComparison.Ordinal) == true)
+                return Heirship.Unconfirmed;
+            if (
+                content is not null
+                && await content.ReadAtLeastAsync(token, TokenLength, false).ConfigureAwait(false) == TokenLength
+                && Encoding.ASCII.GetString(token) != own
+            )
             {
                 return Heirship.Lost;
             }
@@ -65,10 +75,18 @@ internal sealed class StoreHeir(IFileStore store, FileTables tables)
     /// <summary>The id of the present marker comes first. One that was forgotten still counts, in case the store is the same.</summary>
     private async Task<(List<string> Ids, string? Token)> RecordedAsync()
     {
-        var rows = await tables.ReadAsync(
-            $"SELECT store, marker FROM {tables.Markers} WHERE store IN (@store, @forgotten, @row) ORDER BY store <> @store",
-            row => (IsToken: row.GetString(0) == Row, Value: row.GetString(1)),
-            ("store", store.Name), ("forgotten", StoreMarker.ForgottenRow(store.Name)), ("row", Row)).ConfigureAwait(false);
-        return ([.. rows.Where(row => !row.IsToken).Select(row => StoreMarker.IdOf(row.Value))], rows.Find(row => row.IsToken).Value);
+        var rows = await tables
+            .ReadAsync(
+                $"SELECT store, marker FROM {tables.Markers} WHERE store IN (@store, @forgotten, @row) ORDER BY store <> @store",
+                row => (IsToken: row.GetString(0) == Row, Value: row.GetString(1)),
+                ("store", store.Name),
+                ("forgotten", StoreMarker.ForgottenRow(store.Name)),
+                ("row", Row)
+            )
+            .ConfigureAwait(false);
+        return (
+            [.. rows.Where(row => !row.IsToken).Select(row => StoreMarker.IdOf(row.Value))],
+            rows.Find(row => row.IsToken).Value
+        );
     }
 }

@@ -18,27 +18,36 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     private readonly ConcurrentDictionary<string, Census> _counted = new();
 
-    public async IAsyncEnumerable<string> InAsync(GuardedFileStore store, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<string> InAsync(
+        GuardedFileStore store,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        if (tables.Store.IsPostgres
-            && await tables.ReadAsync("SELECT pg_is_in_recovery()", row => row.GetBoolean(0)).ConfigureAwait(false) is [true])
+        if (
+            tables.Store.IsPostgres
+            && await tables.ReadAsync("SELECT pg_is_in_recovery()", row => row.GetBoolean(0)).ConfigureAwait(false)
+                is [true]
+        )
         {
             throw HostException.OfFileStore(
                 store.Name,
-                "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. Name the primary.");
+                "This server is a standby and may lack the newest files, so it cannot tell which objects are unknown. Name the primary."
+            );
         }
 
         await store.ProbeAsync().ConfigureAwait(false);
         var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
 
         // Whatever may still be an upload counts as known, also for a tool that has another secret than the nodes.
-        var isUpload = $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
+        var isUpload =
+            $"EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file AND f.message < 0)"
             + $" OR (o.state = {ObjectState.Pending} AND NOT {tables.IsOlder("o.at", FileContents.WriteMax)})";
         var isKnown = $"{isOwn} OR {tables.IsNeeded} OR {isUpload}";
         await foreach (var key in UnlessAsync(store, isKnown, values, cancel).ConfigureAwait(false))
         {
             // An object that was deleted between the listing and the query looks like a stray.
-            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false)) yield return key;
+            if (await IsThereAsync(store, key, cancel).ConfigureAwait(false))
+                yield return key;
         }
     }
 
@@ -61,14 +70,21 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     public async Task<string?> WarningAsync(GuardedFileStore store, CancellationToken cancel)
     {
         var standing = await store.StandingAsync().ConfigureAwait(false);
-        if (standing.WhyNoChange is { } retired) return retired;
+        if (standing.WhyNoChange is { } retired)
+            return retired;
         var marker = await store.RecordedMarkerAsync().ConfigureAwait(false);
-        if (!_counted.TryGetValue(store.Name, out var census) || Stopwatch.GetElapsedTime(census.At) > s_countHolds
+        if (
+            !_counted.TryGetValue(store.Name, out var census)
+            || Stopwatch.GetElapsedTime(census.At) > s_countHolds
             || census.Marker != marker
-            || (census.Example is { } example && !await IsThereAsync(store, example, cancel).ConfigureAwait(false)))
+            || (census.Example is { } example && !await IsThereAsync(store, example, cancel).ConfigureAwait(false))
+        )
         {
             census = _counted[store.Name] = new Census(
-                await InAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false), marker, Stopwatch.GetTimestamp());
+                await InAsync(store, cancel).FirstOrDefaultAsync(cancel).ConfigureAwait(false),
+                marker,
+                Stopwatch.GetTimestamp()
+            );
         }
 
         return census.Example is null ? null : standing.StrayWarning;
@@ -81,21 +97,26 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
     public async Task<List<string>> RemainsAsync(CancellationToken cancel)
     {
         var (isOwn, values) = await owners.IsOwnAsync("o.owner").ConfigureAwait(false);
-        var remains = await tables.ReadAsync(
-            $"""
-            SELECT o.store, count(*) FROM {tables.Objects} o
-            WHERE NOT {isOwn} AND NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)
-            GROUP BY 1 ORDER BY 1
-            """,
-            row => $"The file store '{row.GetString(0)}' keeps {row.GetInt64(1)} deleted files, because another cluster stored them. "
-                + "If that cluster is gone for good, run: actorcluster files adopt",
-            values).ConfigureAwait(false);
+        var remains = await tables
+            .ReadAsync(
+                $"""
+                SELECT o.store, count(*) FROM {tables.Objects} o
+                WHERE NOT {isOwn} AND NOT EXISTS (SELECT 1 FROM {tables.Files} f WHERE f.id = o.file)
+                GROUP BY 1 ORDER BY 1
+                """,
+                row =>
+                    $"The file store '{row.GetString(0)}' keeps {row.GetInt64(1)} deleted files, because another cluster stored them. "
+                    + "If that cluster is gone for good, run: actorcluster files adopt",
+                values
+            )
+            .ConfigureAwait(false);
         CountAgain();
         foreach (var store in stores.Others)
         {
             try
             {
-                if (await WarningAsync(store, cancel).ConfigureAwait(false) is { } warning) remains.Add(warning);
+                if (await WarningAsync(store, cancel).ConfigureAwait(false) is { } warning)
+                    remains.Add(warning);
             }
             catch (HostException cause) when (cause.FileStore is not null)
             {
@@ -121,15 +142,24 @@ internal sealed class StrayObjects(FileTables tables, FileStores stores, FileOwn
 
     /// <summary>The store's keys, but for those whose row <c>o</c> meets a condition.</summary>
     private async IAsyncEnumerable<string> UnlessAsync(
-        GuardedFileStore store, string condition, (string, object)[] values, [EnumeratorCancellation] CancellationToken cancel)
+        GuardedFileStore store,
+        string condition,
+        (string, object)[] values,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var sql = tables.Store.Sql;
         await foreach (var keys in store.KeysAsync(cancel).Chunk(KeysPerQuery).ConfigureAwait(false))
         {
-            var known = await tables.ReadAsync(
-                $"SELECT o.id FROM {tables.Objects} o WHERE {sql.Among("o.id", "keys")} AND ({condition})",
-                row => row.GetString(0), [.. values, ("keys", sql.List(keys))]).ConfigureAwait(false);
-            foreach (var key in keys.Except(known)) yield return key;
+            var known = await tables
+                .ReadAsync(
+                    $"SELECT o.id FROM {tables.Objects} o WHERE {sql.Among("o.id", "keys")} AND ({condition})",
+                    row => row.GetString(0),
+                    [.. values, ("keys", sql.List(keys))]
+                )
+                .ConfigureAwait(false);
+            foreach (var key in keys.Except(known))
+                yield return key;
         }
     }
 

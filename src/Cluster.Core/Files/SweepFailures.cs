@@ -13,8 +13,10 @@ internal sealed class SweepFailures
 
     public void Add(string store, HostException cause)
     {
-        if (!cause.IsOfOneObject) _stores[store] = cause;
-        else if (_objects++ == 0) _firstOfObject = (store, cause.Message);
+        if (!cause.IsOfOneObject)
+            _stores[store] = cause;
+        else if (_objects++ == 0)
+            _firstOfObject = (store, cause.Message);
     }
 
     /// <exception cref="HostException">Something has failed.</exception>
@@ -24,10 +26,17 @@ internal sealed class SweepFailures
         {
             var (store, failure) = _stores.First();
             var hasAdvice = failure.Message.Contains("actorcluster files", StringComparison.Ordinal);
-            throw HostException.OfFileStore(store, hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}");
+            throw HostException.OfFileStore(
+                store,
+                hasAdvice ? failure.Message : $"{failure.Message} {FileStores.ForgetAdvice(store)}"
+            );
         }
 
         if (_firstOfObject is { } first)
-            throw HostException.OfFileStore(first.Store, $"{_objects} deleted files are left. {first.Message}", isOfOneObject: true);
+            throw HostException.OfFileStore(
+                first.Store,
+                $"{_objects} deleted files are left. {first.Message}",
+                isOfOneObject: true
+            );
     }
 }

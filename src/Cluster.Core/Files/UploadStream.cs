@@ -1,7 +1,8 @@
 namespace ActorCluster.Files;
 
 /// <summary>An upload did not have the announced length, or its connection broke. It is no fault of a store.</summary>
-internal sealed class UploadException(string message, bool isTooLong = false, Exception? cause = null) : Exception(message, cause)
+internal sealed class UploadException(string message, bool isTooLong = false, Exception? cause = null)
+    : Exception(message, cause)
 {
     public bool IsTooLong => isTooLong;
 }
@@ -38,12 +39,14 @@ internal sealed class UploadStream(Stream source, long length, SilenceLimit? sil
         }
 
         buffer = buffer[..(int)Math.Min(buffer.Length, length - _received)];
-        if (buffer.IsEmpty) return 0;
+        if (buffer.IsEmpty)
+            return 0;
         try
         {
             var read = await ReadSourceAsync(buffer, cancellationToken).ConfigureAwait(false);
             _received += read;
-            if (read == 0) throw new UploadException($"{_received} bytes came");
+            if (read == 0)
+                throw new UploadException($"{_received} bytes came");
             if (_received == length && await ReadSourceAsync(new byte[1], cancellationToken).ConfigureAwait(false) > 0)
                 throw new UploadException($"more than {length} bytes came", isTooLong: true);
             return read;
@@ -56,7 +59,8 @@ internal sealed class UploadStream(Stream source, long length, SilenceLimit? sil
 
     private async ValueTask<int> ReadSourceAsync(Memory<byte> buffer, CancellationToken cancel)
     {
-        if (silence is null) return await source.ReadAsync(buffer, cancel).ConfigureAwait(false);
+        if (silence is null)
+            return await source.ReadAsync(buffer, cancel).ConfigureAwait(false);
         using var silent = new CancellationTokenSource(silence.Longest, silence.Clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, silent.Token);
         try

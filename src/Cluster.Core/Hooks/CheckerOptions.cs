@@ -48,11 +48,19 @@ public sealed class CheckerOptions
     internal IEnumerable<string> Faults(string name)
     {
         var key = $"Cluster:Checkers:{name}";
-        if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
-        if (new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet) is var set and not 1)
+        if (!PlainName.Is(name))
+            yield return $"{key} has no plain name; {PlainName.Mend}.";
+        if (
+            new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet)
+            is var set
+                and not 1
+        )
             yield return $"{key} has {set} of Process, Disk, Store and Run; give one.";
-        if (Script.Fault($"{key}:Run", Run) is { } fault) yield return fault;
-        if (Every < TimeSpan.FromMilliseconds(100) || Every > TimeSpan.FromDays(1)) yield return $"{key}:Every is {Every}; give 00:00:00.1 to 1.00:00:00.";
-        if (Times is < 1 or > 100) yield return $"{key}:Times is {Times}; give 1 to 100.";
+        if (Script.Fault($"{key}:Run", Run) is { } fault)
+            yield return fault;
+        if (Every < TimeSpan.FromMilliseconds(100) || Every > TimeSpan.FromDays(1))
+            yield return $"{key}:Every is {Every}; give 00:00:00.1 to 1.00:00:00.";
+        if (Times is < 1 or > 100)
+            yield return $"{key}:Times is {Times}; give 1 to 100.";
     }
 }

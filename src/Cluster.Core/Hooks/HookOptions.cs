@@ -25,10 +25,15 @@ public sealed class HookOptions
 
     internal TimeSpan ControllerStopsWithin => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;
 
-    internal IEnumerable<string> Faults() => new[]
-    {
-        Script.Fault("Cluster:Hooks:NodeStart", NodeStart), Script.Fault("Cluster:Hooks:NodeStop", NodeStop),
-        Script.Fault("Cluster:Hooks:ControllerStart", ControllerStart), Script.Fault("Cluster:Hooks:ControllerStop", ControllerStop),
-        Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(10) ? $"Cluster:Hooks:Timeout is {Timeout}; give 00:00:01 to 00:10:00." : null,
-    }.OfType<string>();
+    internal IEnumerable<string> Faults() =>
+        new[]
+        {
+            Script.Fault("Cluster:Hooks:NodeStart", NodeStart),
+            Script.Fault("Cluster:Hooks:NodeStop", NodeStop),
+            Script.Fault("Cluster:Hooks:ControllerStart", ControllerStart),
+            Script.Fault("Cluster:Hooks:ControllerStop", ControllerStop),
+            Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(10)
+                ? $"Cluster:Hooks:Timeout is {Timeout}; give 00:00:01 to 00:10:00."
+                : null,
+        }.OfType<string>();
 }

@@ -20,15 +20,28 @@ internal sealed class HooksFeature : NodeFeature, IController
     private readonly Checkers _checkers;
     private NodeHooks? _hooks;
 
-    public HooksFeature(NodeState node, ControllerRegistry controllers, HookOptions options, Dictionary<string, CheckerOptions> checkers, JobsFeature jobs)
+    public HooksFeature(
+        NodeState node,
+        ControllerRegistry controllers,
+        HookOptions options,
+        Dictionary<string, CheckerOptions> checkers,
+        JobsFeature jobs
+    )
     {
         _node = node;
         _controllers = controllers;
         _options = options;
         _jobs = jobs;
         _script = new Script(node.Name, options.Timeout);
-        _checkers = new Checkers(node.Name, [.. checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))], node.Events);
-        controllers.Times = controllers.Times with { SwitchWithin = controllers.Times.SwitchWithin + options.ControllerStopsWithin };
+        _checkers = new Checkers(
+            node.Name,
+            [.. checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))],
+            node.Events
+        );
+        controllers.Times = controllers.Times with
+        {
+            SwitchWithin = controllers.Times.SwitchWithin + options.ControllerStopsWithin,
+        };
     }
 
     public override IEnumerable<string?> Warnings => [.. _checkers.Warnings, _hooks?.Warning];
@@ -42,26 +55,39 @@ internal sealed class HooksFeature : NodeFeature, IController
     /// <summary>The start hook may mount the database.</summary>
     public override Task BeforeDatabaseAsync(NodeContext context)
     {
-        _hooks = new NodeHooks(_options, _script, text => _node.Events.Tell(ClusterEvent.New(ClusterEvent.Checker, _node.Name, text)), context.Log);
+        _hooks = new NodeHooks(
+            _options,
+            _script,
+            text => _node.Events.Tell(ClusterEvent.New(ClusterEvent.Checker, _node.Name, text)),
+            context.Log
+        );
         return _hooks.StartAsync(context.Stopping);
     }
 
-    public override Task BeforeJoiningAsync(NodeContext context) => _checkers.PassAsync(context.Waits, context.Stopping);
+    public override Task BeforeJoiningAsync(NodeContext context) =>
+        _checkers.PassAsync(context.Waits, context.Stopping);
 
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership) =>
         _checkers.DrainAsync(membership, new Drains(_node, TimeProvider.System), context.Stopping);
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.WhileServing.Start(
-            stop => _checkers.RunAsync(membership, new Drains(_node, TimeProvider.System), context.Restart, stop), context.Log);
+            stop => _checkers.RunAsync(membership, new Drains(_node, TimeProvider.System), context.Restart, stop),
+            context.Log
+        );
 
     public override Task StoppedAsync() => _hooks is null || IsSecondStart() ? Task.CompletedTask : _hooks.StopAsync();
 
-    Task IController.RunAsync(ControllerTerm term, CancellationToken stop) => _hooks!.AroundAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
+    Task IController.RunAsync(ControllerTerm term, CancellationToken stop) =>
+        _hooks!.AroundAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
     /// <summary>The start was rejected while a node of the same name runs on this host, whose services the stop hook would end.</summary>
     private bool IsSecondStart() =>
         _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } membership
-        && membership.Snapshot.Incarnations.Any(other => other.State != IncarnationState.Down && other.Id != membership.Self.Id && other.Name == membership.Self.Name
-            && Address.Parse(other.Address).Host == Address.Parse(membership.Self.Address).Host);
+        && membership.Snapshot.Incarnations.Any(other =>
+            other.State != IncarnationState.Down
+            && other.Id != membership.Self.Id
+            && other.Name == membership.Self.Name
+            && Address.Parse(other.Address).Host == Address.Parse(membership.Self.Address).Host
+        );
 }

@@ -21,14 +21,18 @@ internal sealed partial class NodeHooks(HookOptions options, Script script, Acti
     public bool IsUnfit => _failures >= Tries && Stopwatch.GetElapsedTime(_failedAt) < UnfitFor;
 
     /// <summary>For the doctor; null for nothing.</summary>
-    public string? Warning => IsUnfit ? $"Cluster:Hooks:ControllerStart fails on {script.Node}, which leaves the controller to others for {UnfitFor.TotalMinutes} minutes." : null;
+    public string? Warning =>
+        IsUnfit
+            ? $"Cluster:Hooks:ControllerStart fails on {script.Node}, which leaves the controller to others for {UnfitFor.TotalMinutes} minutes."
+            : null;
 
     /// <exception cref="ClusterStartException">The hook has failed.</exception>
     public async Task StartAsync(CancellationToken stop)
     {
         var fault = await script.RunAsync(options.NodeStart, stop: stop).ConfigureAwait(false);
         stop.ThrowIfCancellationRequested();
-        if (fault is not null) throw new ClusterStartException($"Cluster:Hooks:NodeStart has failed: {fault}. Fix or remove the hook.");
+        if (fault is not null)
+            throw new ClusterStartException($"Cluster:Hooks:NodeStart has failed: {fault}. Fix or remove the hook.");
     }
 
     public async Task StopAsync()
@@ -46,21 +50,26 @@ internal sealed partial class NodeHooks(HookOptions options, Script script, Acti
             var fault = await script.RunAsync(options.ControllerStart, term.Token, stop).ConfigureAwait(false);
             stop.ThrowIfCancellationRequested();
             (_failedAt, _failures) = (Stopwatch.GetTimestamp(), fault is null ? 0 : _failures + 1);
-            if (_failures == Tries) tell($"{Warning} {fault}.");
-            if (fault is not null) throw new InvalidOperationException($"Cluster:Hooks:ControllerStart has failed: {fault}.");
+            if (_failures == Tries)
+                tell($"{Warning} {fault}.");
+            if (fault is not null)
+                throw new InvalidOperationException($"Cluster:Hooks:ControllerStart has failed: {fault}.");
             await work().ConfigureAwait(false);
         }
         finally
         {
             // Work that outlasts its term ends the process: from then on the hook goes on by itself.
             _controllerStop = TryAsync(nameof(options.ControllerStop), options.ControllerStop, term.Token);
-            while (!_controllerStop.IsCompleted && !term.IsOver) await Task.WhenAny(_controllerStop, Task.Delay(LookEvery, CancellationToken.None)).ConfigureAwait(false);
+            while (!_controllerStop.IsCompleted && !term.IsOver)
+                await Task.WhenAny(_controllerStop, Task.Delay(LookEvery, CancellationToken.None))
+                    .ConfigureAwait(false);
         }
     }
 
     private async Task TryAsync(string key, IReadOnlyList<string> words, long? term)
     {
-        if (await script.RunAsync(words, term).ConfigureAwait(false) is { } fault) Failed(log, key, fault);
+        if (await script.RunAsync(words, term).ConfigureAwait(false) is { } fault)
+            Failed(log, key, fault);
     }
 
     [LoggerMessage(1801, LogLevel.Warning, "Cluster:Hooks:{Key} has failed: {Why}")]

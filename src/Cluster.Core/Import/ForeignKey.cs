@@ -20,21 +20,30 @@ internal sealed record ForeignKey(string Name, IReadOnlyList<string> Values, str
     public string Value => string.Join(", ", Values);
 
     /// <summary>Whatever its case; a setter is called by what it sets.</summary>
-    public string Word => Name.ToLowerInvariant() is var word && word.StartsWith("set", StringComparison.Ordinal) ? word[3..] : word;
+    public string Word =>
+        Name.ToLowerInvariant() is var word && word.StartsWith("set", StringComparison.Ordinal) ? word[3..] : word;
 
-    public bool Flag => Narrow(Value).ToLowerInvariant() switch
-    {
-        "true" or "yes" or "on" or "1" => true,
-        "false" or "no" or "off" or "0" => false,
-        _ => throw Fault($"is '{Value}'; give true or false"),
-    };
+    public bool Flag =>
+        Narrow(Value).ToLowerInvariant() switch
+        {
+            "true" or "yes" or "on" or "1" => true,
+            "false" or "no" or "off" or "0" => false,
+            _ => throw Fault($"is '{Value}'; give true or false"),
+        };
 
     /// <summary>A Japanese keyboard gives letters, digits and signs at full width.</summary>
     public static string Narrow(string text) =>
-        text.Aggregate(new StringBuilder(), (narrow, c) => narrow.Append(c is >= '！' and <= '～' ? (char)(c - '！' + '!') : c)).ToString();
+        text.Aggregate(new StringBuilder(), (narrow, c) =>
+                narrow.Append(c is >= '！' and <= '～' ? (char)(c - '！' + '!') : c)
+            )
+            .ToString();
 
     public int Number(string text, int most) =>
-        int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number) && number >= 0 && number <= most ? number : throw Fault($"has '{text}'; give 0 to {most}");
+        int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
+        && number >= 0
+        && number <= most
+            ? number
+            : throw Fault($"has '{text}'; give 0 to {most}");
 
     public ClusterStartException Fault(string what) => new(OneLine.Of($"{Place}: {Name} {what}."));
 }

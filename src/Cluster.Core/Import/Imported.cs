@@ -17,19 +17,25 @@ internal sealed record ImportedHost(string Name, string Machine, Dictionary<stri
     /// <summary>What the file calls it, where that cannot be a node's name; else the name.</summary>
     public string Called { get; init; } = Name;
 
-    public bool IsLoopback => Machine.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(Machine, out var at) && IPAddress.IsLoopback(at));
+    public bool IsLoopback =>
+        Machine.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(Machine, out var at) && IPAddress.IsLoopback(at));
 
     /// <summary>People write a machine with its domain and without.</summary>
     public static ImportedHost? Find(IReadOnlyList<ImportedHost> hosts, string name)
     {
-        return Only(h => Same(Composed(h.Called), Composed(name))) ?? Only(h => Same(h.Name, name.Replace(':', '-')))
-            ?? Only(h => Same(h.Machine, Bare(name))) ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
+        return Only(h => Same(Composed(h.Called), Composed(name)))
+            ?? Only(h => Same(h.Name, name.Replace(':', '-')))
+            ?? Only(h => Same(h.Machine, Bare(name)))
+            ?? Only(h => Same(Short(h.Machine), Bare(name)) || Same(h.Machine, Short(name)));
 
-        ImportedHost? Only(Func<ImportedHost, bool> fits) => hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
+        ImportedHost? Only(Func<ImportedHost, bool> fits) =>
+            hosts.Where(fits).DistinctBy(h => h.Name).ToList() is [var one] ? one : null;
         static string Composed(string text) => Rooms.ChatNames.TryForm(text) ?? text;
         static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
         static string Bare(string host) => NodeLink.TryParse(host, out var link) ? link.Host : host;
-        static string Short(string host) => IPAddress.TryParse(Bare(host), out _) ? Bare(host) : Bare(host).Split('.')[0];
+        static string Short(string host) =>
+            IPAddress.TryParse(Bare(host), out _) ? Bare(host) : Bare(host).Split('.')[0];
     }
 }
 
@@ -50,15 +56,22 @@ internal sealed class Imported
     /// <summary>Which of the hosts the files are of; null where they do not say.</summary>
     public string? Node { get; set; }
 
-    public bool HasSeveralMachines => Hosts.DistinctBy(h => h.IsLoopback ? "" : h.Machine.ToLowerInvariant()).Skip(1).Any();
+    public bool HasSeveralMachines =>
+        Hosts.DistinctBy(h => h.IsLoopback ? "" : h.Machine.ToLowerInvariant()).Skip(1).Any();
 
     /// <exception cref="ClusterStartException">A file is malformed, or contradicts itself; says where.</exception>
     public static Imported Of(IReadOnlyList<ForeignFile> files)
     {
         var imported = new Imported();
-        var read = files.Select(file => (File: file, Keys: file.IsXml ? XmlKeys.Of(file) : [.. IniKeys.Of(file)])).ToList();
+        var read = files
+            .Select(file => (File: file, Keys: file.IsXml ? XmlKeys.Of(file) : [.. IniKeys.Of(file)]))
+            .ToList();
         foreach (var (empty, _) in read.Where(r => r.Keys.Count == 0))
-            throw empty.Fault(1, 1, $"the file has no {(empty.IsXml ? "Set or Call with a name" : "key=value")}; name the product's file of settings.");
+            throw empty.Fault(
+                1,
+                1,
+                $"the file has no {(empty.IsXml ? "Set or Call with a name" : "key=value")}; name the product's file of settings."
+            );
         new CamServer(imported).Take([.. read.Where(r => !r.File.IsXml).SelectMany(r => r.Keys)]);
         new Lobster(imported).Take([.. read.Where(r => r.File.IsXml).SelectMany(r => r.Keys)]);
         return imported;
@@ -68,17 +81,23 @@ internal sealed class Imported
     /// <exception cref="ClusterStartException">None is.</exception>
     public void BeNode(params IReadOnlyList<string> names)
     {
-        if (Hosts.Count == 0) return;
-        var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null) ?? throw new ClusterStartException(
-            $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Called))}. " +
-            "Set Cluster:Node:Name to one of them, or add it to the file.");
+        if (Hosts.Count == 0)
+            return;
+        var host = names.Select(name => ImportedHost.Find(Hosts, name)).FirstOrDefault(h => h is not null)
+            ?? throw new ClusterStartException(
+                $"This node, '{names[0]}', is none of the imported hosts: {string.Join(", ", Hosts.Select(h => h.Called))}. "
+                    + "Set Cluster:Node:Name to one of them, or add it to the file."
+            );
         Settings["Cluster:Node:Name"] = host.Name;
-        foreach (var (key, value) in Hosts.Where(h => h.Name == host.Name).SelectMany(h => h.Own)) Settings[$"Cluster:{key}"] = value;
+        foreach (var (key, value) in Hosts.Where(h => h.Name == host.Name).SelectMany(h => h.Own))
+            Settings[$"Cluster:{key}"] = value;
     }
 
     /// <summary>Why a node on this machine cannot use the imported backup folder; null if it can, or if it has another one.</summary>
     public string? FolderFault(string folder) =>
-        Settings.GetValueOrDefault("Cluster:Backup:Folder") == folder && !OperatingSystem.IsWindows() && folder is ['\\', ..] or [_, ':', ..]
+        Settings.GetValueOrDefault("Cluster:Backup:Folder") == folder
+        && !OperatingSystem.IsWindows()
+        && folder is ['\\', ..] or [_, ':', ..]
             ? $"cam.serverDatePath is '{folder}', a path of Windows. Set Cluster:Backup:Folder to where this machine has that folder."
             : null;
 
@@ -86,11 +105,13 @@ internal sealed class Imported
     public void Add(ForeignKey key, string why, params IReadOnlyList<(string Key, object? Value)> became)
     {
         foreach (var (name, value) in became)
-            if (value is not null) Settings[$"Cluster:{name}"] = OptionValues.Of(value).Single().Value;
+            if (value is not null)
+                Settings[$"Cluster:{name}"] = OptionValues.Of(value).Single().Value;
         var shown = key.Value.Contains("://", StringComparison.Ordinal) ? WitnessAddress.Shown(key.Value) : key.Value;
         Keys.Add(new ImportedKey(key.Name, shown, string.Join(", ", became.Select(b => $"Cluster:{b.Key}")), why));
     }
 
     /// <summary>Notes an entry that becomes nothing, and whose value may be a password.</summary>
-    public void Pass(ForeignKey key, string why) => Add(bool.TryParse(key.Value, out _) ? key : key with { Values = ["(not shown)"] }, why);
+    public void Pass(ForeignKey key, string why) =>
+        Add(bool.TryParse(key.Value, out _) ? key : key with { Values = ["(not shown)"] }, why);
 }

@@ -12,7 +12,8 @@ internal static partial class IniKeys
         for (var i = 0; i < lines.Length; i++)
         {
             var (line, number, column) = (lines[i].Trim(), i + 1, lines[i].Length - lines[i].TrimStart().Length + 1);
-            if (ForeignFile.IsComment(line) || Section().IsMatch(line)) continue;
+            if (ForeignFile.IsComment(line) || Section().IsMatch(line))
+                continue;
             var parts = new List<string> { line };
             // A path of Windows may end with a backslash too.
             while (parts[^1].EndsWith('\\') && !WindowsPath().IsMatch(parts[^1]) && i + 1 < lines.Length)
@@ -21,20 +22,35 @@ internal static partial class IniKeys
                 parts.Add(lines[++i].Trim());
             }
             var entry = Entry().Match(string.Concat(parts));
-            if (!entry.Groups["value"].Success) throw file.Fault(number, column + entry.Length, "key=value is expected, or # before a comment.");
-            yield return new ForeignKey(entry.Groups["key"].Value, [Value(entry.Groups["key"].Value, entry.Groups["value"].Value)], file.Place(number, column));
+            if (!entry.Groups["value"].Success)
+                throw file.Fault(number, column + entry.Length, "key=value is expected, or # before a comment.");
+            yield return new ForeignKey(
+                entry.Groups["key"].Value,
+                [Value(entry.Groups["key"].Value, entry.Groups["value"].Value)],
+                file.Place(number, column)
+            );
         }
     }
 
     private static string Value(string key, string text)
     {
         // Lists are separated by semicolons, and a description may be "Rack #A" or "Server # 1".
-        var comment = key.ToLowerInvariant() switch { "cam.clusterhosts" => @"\s#.*", "cam.clusterhostsdesc" => @"\s#\s(?!\d).*", _ => @"\s[#;].*" };
-        text = Quoted().Match(text.Trim()) is { Success: true } quoted ? quoted.Groups[2].Value : Regex.Replace(text, comment, "").Trim();
+        var comment = key.ToLowerInvariant() switch
+        {
+            "cam.clusterhosts" => @"\s#.*",
+            "cam.clusterhostsdesc" => @"\s#\s(?!\d).*",
+            _ => @"\s[#;].*",
+        };
+        text = Quoted().Match(text.Trim()) is { Success: true } quoted
+            ? quoted.Groups[2].Value
+            : Regex.Replace(text, comment, "").Trim();
         // One backslash that is no escape of Java's shows that all are meant as they stand.
         return Escape().Replace(text, "").Contains('\\', StringComparison.Ordinal)
             ? text
-            : Escape().Replace(text, escape => escape.Length > 2 ? $"{(char)Convert.ToInt32(escape.Value[2..], 16)}" : escape.Value[1..]);
+            : Escape()
+                .Replace(text, escape =>
+                    escape.Length > 2 ? $"{(char)Convert.ToInt32(escape.Value[2..], 16)}" : escape.Value[1..]
+                );
     }
 
     [GeneratedRegex(@"^(?:(?<key>[^\s=:＝]+)\s*(?:[=:＝](?<value>.*))?)?")]

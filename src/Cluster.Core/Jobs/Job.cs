@@ -31,7 +31,17 @@ public enum JobState
 /// <param name="Result">The result of a job that is done; otherwise empty.</param>
 /// <param name="Error">The error that ended the last attempt; empty if there was none.</param>
 public sealed record Job(
-    Guid Id, string Kind, JobState State, string Node, int Attempts, double Progress, DateTimeOffset DueAt, DateTimeOffset Since, string Result, string Error)
+    Guid Id,
+    string Kind,
+    JobState State,
+    string Node,
+    int Attempts,
+    double Progress,
+    DateTimeOffset DueAt,
+    DateTimeOffset Since,
+    string Result,
+    string Error
+)
 {
     /// <summary>Whether the job has ended. It changes again only if it is retried.</summary>
     public bool HasEnded => State is not (JobState.Queued or JobState.Running);

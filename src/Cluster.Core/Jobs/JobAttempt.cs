@@ -11,7 +11,12 @@ internal sealed class JobAttempt
 
     private readonly CancellationTokenSource _stop = new();
 
-    public JobAttempt(TakenJob job, JobOptions options, TimeProvider clock, Func<JobRun, CancellationToken, Task<string>> run)
+    public JobAttempt(
+        TakenJob job,
+        JobOptions options,
+        TimeProvider clock,
+        Func<JobRun, CancellationToken, Task<string>> run
+    )
     {
         Job = job;
         Ended = RunAsync(options, clock, run);
@@ -32,14 +37,26 @@ internal sealed class JobAttempt
 
     public void Stop() => _ = _stop.CancelAsync(); // What it calls may take its time.
 
-    private async Task<JobEnd> RunAsync(JobOptions options, TimeProvider clock, Func<JobRun, CancellationToken, Task<string>> run)
+    private async Task<JobEnd> RunAsync(
+        JobOptions options,
+        TimeProvider clock,
+        Func<JobRun, CancellationToken, Task<string>> run
+    )
     {
         using var span = Spans.OfJob("process", Job.Kind, Job.Run.Id, ActivityKind.Consumer, Job.Trace);
         var began = clock.GetTimestamp();
         // A thread of its own up to its first await: jobs that block the pool would stop the node's heartbeats.
-        var work = Task.Factory.StartNew(() => run(Job.Run, _stop.Token), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
+        var work = Task
+            .Factory.StartNew(
+                () => run(Job.Run, _stop.Token),
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            )
+            .Unwrap();
         Work = work;
-        await Work.WaitAsync(options.Timeout, clock, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Work.WaitAsync(options.Timeout, clock, _stop.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var (wasStopped, isLate) = (_stop.IsCancellationRequested, !work.IsCompleted);
         if (isLate)
         {
@@ -48,11 +65,24 @@ internal sealed class JobAttempt
         }
         Took = clock.GetElapsedTime(began);
         var cause = work.Exception?.InnerException;
-        var end = work.IsCompletedSuccessfully ? JobEnd.Returned(work.Result ?? "")
+        var end =
+            work.IsCompletedSuccessfully ? JobEnd.Returned(work.Result ?? "")
             : wasStopped ? JobEnd.GivenBack
-            : isLate ? JobEnd.Failed($"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).", Job.Failures, options)
-            : JobEnd.Failed(cause is null ? "Something that it waited for was cancelled." : $"{cause.GetType().Name}: {cause.Message}", Job.Failures, options);
-        if (end.IsFailure) span?.Fail(cause?.GetType().FullName ?? "_OTHER");
+            : isLate
+                ? JobEnd.Failed(
+                    $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).",
+                    Job.Failures,
+                    options
+                )
+            : JobEnd.Failed(
+                cause is null
+                    ? "Something that it waited for was cancelled."
+                    : $"{cause.GetType().Name}: {cause.Message}",
+                Job.Failures,
+                options
+            );
+        if (end.IsFailure)
+            span?.Fail(cause?.GetType().FullName ?? "_OTHER");
         return end;
     }
 }

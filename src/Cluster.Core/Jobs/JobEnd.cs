@@ -15,9 +15,17 @@ internal sealed record JobEnd(JobState State, string Text, bool IsFailure = fals
 
     /// <summary>Another attempt would do the work again, and fare no better with its result.</summary>
     public static JobEnd Returned(string result) =>
-        JobText.Fault(result) is { } fault ? new(JobState.Failed, $"Its result {fault}", IsFailure: true) : new(JobState.Done, result);
+        JobText.Fault(result) is { } fault
+            ? new(JobState.Failed, $"Its result {fault}", IsFailure: true)
+            : new(JobState.Done, result);
 
-    public static JobEnd Failed(string why, int failuresBefore, JobOptions options) => failuresBefore + 1 >= options.Attempts
-        ? new(JobState.Failed, OneLine.Of(why), IsFailure: true)
-        : new(JobState.Queued, OneLine.Of(why), IsFailure: true, TimeSpan.FromSeconds(Math.Min(Math.Pow(4, failuresBefore), PauseSecondsMax)));
+    public static JobEnd Failed(string why, int failuresBefore, JobOptions options) =>
+        failuresBefore + 1 >= options.Attempts
+            ? new(JobState.Failed, OneLine.Of(why), IsFailure: true)
+            : new(
+                JobState.Queued,
+                OneLine.Of(why),
+                IsFailure: true,
+                TimeSpan.FromSeconds(Math.Min(Math.Pow(4, failuresBefore), PauseSecondsMax))
+            );
 }

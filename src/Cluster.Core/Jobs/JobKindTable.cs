@@ -10,26 +10,43 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
     private readonly string _hosts = store.Table(JobSchema.Hosts);
 
     /// <summary>Replaces the kinds that an incarnation can run.</summary>
-    public Task OfferAsync(long incarnationId, IEnumerable<string> kinds) => db.RunAllAsync(
-    [
-        new($"DELETE FROM {_hosts} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')", ("life", incarnationId)),
-        .. kinds.Order(StringComparer.Ordinal).SelectMany(kind => new StoreStatement[]
-        {
-            new($"INSERT INTO {_kinds} VALUES(@kind, 0) ON CONFLICT DO NOTHING", ("kind", kind)),
-            new($"INSERT INTO {_hosts} VALUES(@kind, @life)", ("kind", kind), ("life", incarnationId)),
-        }),
-    ]);
+    public Task OfferAsync(long incarnationId, IEnumerable<string> kinds) =>
+        db.RunAllAsync([
+            new(
+                $"DELETE FROM {_hosts} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')",
+                ("life", incarnationId)
+            ),
+            .. kinds
+                .Order(StringComparer.Ordinal)
+                .SelectMany(kind =>
+                    new StoreStatement[]
+                    {
+                        new($"INSERT INTO {_kinds} VALUES(@kind, 0) ON CONFLICT DO NOTHING", ("kind", kind)),
+                        new($"INSERT INTO {_hosts} VALUES(@kind, @life)", ("kind", kind), ("life", incarnationId)),
+                    }
+                ),
+        ]);
 
     public async Task<List<JobKind>> ReadAsync(MembershipSnapshot snapshot)
     {
         var takers = snapshot.Members.Where(entry => entry.FreeBy is null).Select(entry => entry.Id).ToHashSet();
         var rows = await db.ReadAsync(
-            row => (Kind: row.GetString(0), Mean: row.GetDouble(1), IncarnationId: row.GetInt64(2)),
-            $"SELECT k.kind, mean_ms, coalesce(life, 0) FROM {_kinds} k LEFT JOIN {_hosts} h ON h.kind = k.kind ORDER BY k.kind").ConfigureAwait(false);
-        return [.. rows.GroupBy(r => (r.Kind, r.Mean), r => r.IncarnationId).Select(kind => new JobKind(kind.Key.Kind, kind.Key.Mean, [.. kind.Where(takers.Contains)]))];
+                row => (Kind: row.GetString(0), Mean: row.GetDouble(1), IncarnationId: row.GetInt64(2)),
+                $"SELECT k.kind, mean_ms, coalesce(life, 0) FROM {_kinds} k LEFT JOIN {_hosts} h ON h.kind = k.kind ORDER BY k.kind"
+            )
+            .ConfigureAwait(false);
+        return
+        [
+            .. rows.GroupBy(r => (r.Kind, r.Mean), r => r.IncarnationId)
+                .Select(kind => new JobKind(kind.Key.Kind, kind.Key.Mean, [.. kind.Where(takers.Contains)])),
+        ];
     }
 
     /// <summary>The newest time counts for a fifth of the average.</summary>
     public Task<int> TookAsync(string kind, double ms) =>
-        db.RunAsync($"UPDATE {_kinds} SET mean_ms = CASE WHEN mean_ms = 0 THEN @ms ELSE 0.8 * mean_ms + 0.2 * @ms END WHERE kind = @kind", ("ms", ms), ("kind", kind));
+        db.RunAsync(
+            $"UPDATE {_kinds} SET mean_ms = CASE WHEN mean_ms = 0 THEN @ms ELSE 0.8 * mean_ms + 0.2 * @ms END WHERE kind = @kind",
+            ("ms", ms),
+            ("kind", kind)
+        );
 }

@@ -18,5 +18,9 @@ public sealed class JobRun(Guid id, string input)
     public DateTimeOffset DueAt { get; init; }
 
     /// <summary>The job's progress, 0 to 1. Other nodes see it within a second.</summary>
-    public double Progress { get; set => field = double.IsNaN(value) ? 0 : Math.Clamp(value, 0, 1); }
+    public double Progress
+    {
+        get;
+        set => field = double.IsNaN(value) ? 0 : Math.Clamp(value, 0, 1);
+    }
 }

@@ -15,11 +15,14 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
     /// <summary>An incarnation takes jobs of this kind while it runs fewer than this many of all kinds.</summary>
     public int Of(long incarnationId, JobKind kind)
     {
-        if (Options.AtOnce == 0 || !kind.Takers.Contains(incarnationId)) return 0;
-        if (!Options.EnableLoadbalance) return incarnationId == Controller ? Options.AtOnce : 0;
+        if (Options.AtOnce == 0 || !kind.Takers.Contains(incarnationId))
+            return 0;
+        if (!Options.EnableLoadbalance)
+            return incarnationId == Controller ? Options.AtOnce : 0;
         var isShort = Options.ControllerThreshold == 0 || kind.MeanMs < Options.ControllerThreshold;
         var staying = isShort && kind.Takers.Contains(Controller) ? Options.ControllerRequestSize : 0;
-        if (incarnationId != Controller) return OnController < staying ? 0 : Options.AtOnce;
+        if (incarnationId != Controller)
+            return OnController < staying ? 0 : Options.AtOnce;
         return kind.Takers.Count == 1 ? Math.Max(Options.ControllerRequestSize, Options.AtOnce) : staying;
     }
 }

@@ -9,7 +9,9 @@ internal static class JobText
 
     /// <summary>The rest of a sentence about it; null where it can be kept.</summary>
     public static string? Fault(string text) =>
-        text.Length > LengthMax ? $"has {text.Length} characters, and {LengthMax} are kept; put it elsewhere, and name the place."
-        : text.Contains('\0', StringComparison.Ordinal) || Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) != text ? "is no text; encode bytes, for example as Base64."
+        text.Length > LengthMax
+            ? $"has {text.Length} characters, and {LengthMax} are kept; put it elsewhere, and name the place."
+        : text.Contains('\0', StringComparison.Ordinal) || Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) != text
+            ? "is no text; encode bytes, for example as Base64."
         : null;
 }

@@ -16,7 +16,14 @@ namespace ActorCluster.Jobs;
 /// <param name="meters">Told of each attempt.</param>
 /// <param name="clock">The node's.</param>
 internal sealed partial class JobWorker(
-    MembershipAgent membership, StoreLine line, IReadOnlyDictionary<string, Type> kinds, Func<long> controller, IServiceProvider services, Meters meters, TimeProvider clock)
+    MembershipAgent membership,
+    StoreLine line,
+    IReadOnlyDictionary<string, Type> kinds,
+    Func<long> controller,
+    IServiceProvider services,
+    Meters meters,
+    TimeProvider clock
+)
 {
     /// <summary>With so many attempts that hang, the node takes no more jobs.</summary>
     private const int HungMax = 64;
@@ -39,32 +46,44 @@ internal sealed partial class JobWorker(
     /// <summary>For the doctor; null for nothing.</summary>
     public string? Warning =>
         _hung.Count == 0
-                ? null
-                : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
+            ? null
+            : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
 
     public void Wake()
     {
-        if (_wake.CurrentCount == 0) _wake.Release();
+        if (_wake.CurrentCount == 0)
+            _wake.Release();
     }
 
     /// <summary>Once stopped, it gives back what it has.</summary>
     public async Task RunAsync(TaskHealth health, CancellationToken stop)
     {
-        for (var pause = LookEvery; !stop.IsCancellationRequested;)
+        for (var pause = LookEvery; !stop.IsCancellationRequested; )
         {
             await Task.Yield(); // To the end of the pool's queue: a loop that always has work would keep its thread from the node's heartbeats.
-            if (membership.Snapshot.Find(membership.Self.Id) is { State: IncarnationState.Up } self && self.Ordinal != _place)
+            if (
+                membership.Snapshot.Find(membership.Self.Id) is { State: IncarnationState.Up } self
+                && self.Ordinal != _place
+            )
             {
                 _place = self.Ordinal;
                 _isOffered = false; // Its offer may have been deleted while it was taken for gone.
             }
-            if (membership.IsStranded) _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
+            if (membership.IsStranded)
+                _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
             try
             {
                 // One question is all that a node asks while there are no jobs.
-                var isIdle = _isOffered && _attempts.Count + _took.Count + _hung.Count == 0 && !await line.ReadAsync(db => Ledger(db).IsAnyOpenAsync()).ConfigureAwait(false);
-                if (!isIdle && clock.GetElapsedTime(_lookedAt) >= LookEvery) await LookAsync().ConfigureAwait(false);
-                pause = !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork : pause * 2 < LookEvery ? pause * 2 : LookEvery;
+                var isIdle =
+                    _isOffered
+                    && _attempts.Count + _took.Count + _hung.Count == 0
+                    && !await line.ReadAsync(db => Ledger(db).IsAnyOpenAsync()).ConfigureAwait(false);
+                if (!isIdle && clock.GetElapsedTime(_lookedAt) >= LookEvery)
+                    await LookAsync().ConfigureAwait(false);
+                pause =
+                    !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork
+                    : pause * 2 < LookEvery ? pause * 2
+                    : LookEvery;
                 health.Succeeded();
             }
             catch (StoreUnavailableException cause)
@@ -72,19 +91,24 @@ internal sealed partial class JobWorker(
                 health.Failed(cause);
                 pause = LookEvery; // What has ended is recorded by the next turn; what was taken unawares, the next look gives back.
             }
-            await ((Task)_wake.WaitAsync(pause == LookEvery ? Beat.Until(pause) : pause, stop))
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)_wake.WaitAsync(pause == LookEvery ? Beat.Until(pause) : pause, stop)).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing
+            );
         }
         _attempts.ForEach(attempt => attempt.Stop());
         await Task.WhenAll(_attempts.Select(attempt => attempt.Ended)).ConfigureAwait(false);
-        while (membership.StoreFault is null && _attempts.Count > 0) await TurnAsync([]).ConfigureAwait(false);
+        while (membership.StoreFault is null && _attempts.Count > 0)
+            await TurnAsync([]).ConfigureAwait(false);
     }
 
     /// <summary>Kinds by how many jobs may run here for one more of them to begin.</summary>
     private List<IGrouping<int, string>> Wanted()
     {
         var share = new JobShare(membership.Snapshot.Live.Options.Jobs, controller(), _onController);
-        return [.. _kinds.GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key)];
+        return
+        [
+            .. _kinds.GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key),
+        ];
     }
 
     /// <returns>Whether there was work.</returns>
@@ -93,15 +117,25 @@ internal sealed partial class JobWorker(
         var ended = _attempts.Where(attempt => attempt.Ended.IsCompleted).Take(TurnMax).ToList();
         var running = _attempts.Count - ended.Count;
         var open = wanted.Where(some => some.Key > running).SelectMany(some => some).ToList();
-        if (ended.Count == 0 && (open.Count == 0 || !await line.ReadAsync(db => Ledger(db).IsAnyDueAsync(open)).ConfigureAwait(false))) return false;
+        if (
+            ended.Count == 0
+            && (open.Count == 0 || !await line.ReadAsync(db => Ledger(db).IsAnyDueAsync(open)).ConfigureAwait(false))
+        )
+            return false;
         var taken = new List<TakenJob>();
         await line.TransactAsync(async db =>
-        {
-            await Ledger(db).EndAsync(
-                membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result))).ConfigureAwait(false);
-            foreach (var some in wanted.Where(some => some.Key > running + taken.Count))
-                taken.AddRange(await Ledger(db).TakeAsync(membership.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax)).ConfigureAwait(false));
-        }).ConfigureAwait(false);
+            {
+                await Ledger(db)
+                    .EndAsync(membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result)))
+                    .ConfigureAwait(false);
+                foreach (var some in wanted.Where(some => some.Key > running + taken.Count))
+                    taken.AddRange(
+                        await Ledger(db)
+                            .TakeAsync(membership.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax))
+                            .ConfigureAwait(false)
+                    );
+            })
+            .ConfigureAwait(false);
         ended.ForEach(Forget);
         taken.ForEach(Begin);
         return true;
@@ -112,11 +146,16 @@ internal sealed partial class JobWorker(
     {
         var (self, lead) = (membership.Self.Id, controller());
         var offers = _hung.Count < HungMax;
-        if (offers != _isOffered) await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, offers ? kinds.Keys : [])).ConfigureAwait(false);
+        if (offers != _isOffered)
+            await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, offers ? kinds.Keys : []))
+                .ConfigureAwait(false);
         _isOffered = offers;
-        foreach (var (kind, (ms, count)) in _took) await line.WriteAsync(db => new JobKindTable(line.Store, db).TookAsync(kind, ms / count)).ConfigureAwait(false);
+        foreach (var (kind, (ms, count)) in _took)
+            await line.WriteAsync(db => new JobKindTable(line.Store, db).TookAsync(kind, ms / count))
+                .ConfigureAwait(false);
         _took.Clear();
-        _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(membership.Snapshot)).ConfigureAwait(false);
+        _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(membership.Snapshot))
+            .ConfigureAwait(false);
         var held = await line.ReadAsync(db => Ledger(db).HeldAsync()).ConfigureAwait(false);
         (_onController, _lookedAt) = (held.Count(job => job.IncarnationId == lead), clock.GetTimestamp());
         _hung.RemoveAll(work => work.IsCompleted);
@@ -125,16 +164,22 @@ internal sealed partial class JobWorker(
         var further = new List<JobRun>();
         foreach (var attempt in _attempts)
         {
-            if (!unknown.Remove(attempt.Key, out var row)) attempt.Stop(); // Cancelled, or another's by now.
-            else if (row.Progress != attempt.Job.Run.Progress) further.Add(attempt.Job.Run);
+            if (!unknown.Remove(attempt.Key, out var row))
+                attempt.Stop(); // Cancelled, or another's by now.
+            else if (row.Progress != attempt.Job.Run.Progress)
+                further.Add(attempt.Job.Run);
         }
-        if (unknown.Count + further.Count == 0 && held.TrueForAll(job => job.IsMember)) return;
+        if (unknown.Count + further.Count == 0 && held.TrueForAll(job => job.IsMember))
+            return;
         await line.TransactAsync(async db =>
-        {
-            await Ledger(db).EndAsync(self, unknown.Keys.Select(job => (job.Id, job.Attempt, JobEnd.GivenBack))).ConfigureAwait(false);
-            await Ledger(db).NoteProgressAsync(self, further).ConfigureAwait(false);
-            await Ledger(db).FreeLostAsync().ConfigureAwait(false);
-        }).ConfigureAwait(false);
+            {
+                await Ledger(db)
+                    .EndAsync(self, unknown.Keys.Select(job => (job.Id, job.Attempt, JobEnd.GivenBack)))
+                    .ConfigureAwait(false);
+                await Ledger(db).NoteProgressAsync(self, further).ConfigureAwait(false);
+                await Ledger(db).FreeLostAsync().ConfigureAwait(false);
+            })
+            .ConfigureAwait(false);
     }
 
     private void Begin(TakenJob job)
@@ -143,24 +188,33 @@ internal sealed partial class JobWorker(
         {
             await using var scope = services.CreateAsyncScope();
             var registered = scope.ServiceProvider.GetService(kinds[job.Kind]);
-            var made = registered is null ? ActivatorUtilities.CreateInstance(scope.ServiceProvider, kinds[job.Kind]) : null;
+            var made = registered is null
+                ? ActivatorUtilities.CreateInstance(scope.ServiceProvider, kinds[job.Kind])
+                : null;
             using (made is IAsyncDisposable ? null : made as IDisposable)
             await using (made as IAsyncDisposable)
                 return await ((IJob)(registered ?? made!)).RunAsync(run, stop).ConfigureAwait(false);
         });
         _attempts.Add(attempt);
-        _ = attempt.Ended.ContinueWith(_ => Wake(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        _ = attempt.Ended.ContinueWith(
+            _ => Wake(),
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default
+        );
     }
 
     private void Forget(JobAttempt attempt)
     {
         var (kind, end) = (attempt.Job.Kind, attempt.Ended.Result);
         _attempts.Remove(attempt);
-        if (!attempt.Work.IsCompleted) _hung.Add(attempt.Work);
+        if (!attempt.Work.IsCompleted)
+            _hung.Add(attempt.Work);
         var (ms, count) = _took.GetValueOrDefault(kind);
         _took[kind] = (ms + attempt.Took.TotalMilliseconds, count + 1);
         meters.JobEnded(kind, $"{end.State}".ToLowerInvariant(), attempt.Took);
-        if (end.State == JobState.Failed) Failed(_log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, end.Text);
+        if (end.State == JobState.Failed)
+            Failed(_log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, end.Text);
     }
 
     private JobTable Ledger(StoreSession db) => new(line.Store, db);

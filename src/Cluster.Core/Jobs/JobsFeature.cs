@@ -8,7 +8,11 @@ using ActorCluster.Storage;
 namespace ActorCluster.Jobs;
 
 /// <summary>Takes jobs in, runs those of the application's kinds, and runs the schedules while this node is the node controller.</summary>
-internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers, Dictionary<string, ScheduleOptions> schedules) : NodeFeature
+internal sealed class JobsFeature(
+    NodeState node,
+    ControllerRegistry controllers,
+    Dictionary<string, ScheduleOptions> schedules
+) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("jobs", 1, store => JobSchema.Statements(store))];
 
@@ -34,7 +38,9 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
         foreach (var (name, schedule) in schedules.Where(s => !Kinds.ContainsKey(s.Value.Job.ToLowerInvariant())))
         {
             var known = string.Join(", ", Kinds.Keys.DefaultIfEmpty("none"));
-            throw new ClusterStartException($"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {known}.");
+            throw new ClusterStartException(
+                $"Cluster:Schedules:{name}:Job is '{schedule.Job}'; give a kind that this program has: {known}."
+            );
         }
     }
 
@@ -48,18 +54,35 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () => _scheduler?.Queued ?? 0);
-        if (Kinds.Count == 0) return;
+        node.Meters.Show("jobs.queued", "job", "Jobs that wait; reported by the controller's node.", () =>
+            _scheduler?.Queued ?? 0
+        );
+        if (Kinds.Count == 0)
+            return;
         _worker = new JobWorker(
-            membership, _line, Kinds, () => controllers.NodeControllerIncarnationId, context.Services, node.Meters, node.Clock);
+            membership,
+            _line,
+            Kinds,
+            () => controllers.NodeControllerIncarnationId,
+            context.Services,
+            node.Meters,
+            node.Clock
+        );
         context.WhileServing.Start(
-            stop => context.Tasks.WatchAsync("jobs", "Jobs do not run", health => _worker.RunAsync(health, stop)), context.Log);
+            stop => context.Tasks.WatchAsync("jobs", "Jobs do not run", health => _worker.RunAsync(health, stop)),
+            context.Log
+        );
     }
 
     /// <summary>The node controller's work for one term.</summary>
     public async Task RunSchedulesAsync(CancellationToken stop)
     {
-        var scheduler = _scheduler = new JobScheduler(_line, schedules, () => node.Snapshot.Live.Options.Jobs, node.Clock);
+        var scheduler = _scheduler = new JobScheduler(
+            _line,
+            schedules,
+            () => node.Snapshot.Live.Options.Jobs,
+            node.Clock
+        );
         try
         {
             await _tasks!.RunAsync(scheduler.AsTask(), stop).ConfigureAwait(false);

@@ -28,10 +28,15 @@ public sealed class ScheduleOptions
     internal IEnumerable<string> Faults(string name)
     {
         var key = $"Cluster:Schedules:{name}";
-        if (!PlainName.Is(name)) yield return $"{key} has no plain name; {PlainName.Mend}.";
-        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } fault) yield return $"{key}:Cron is {fault}"; // One that is over must not refuse a restart.
-        if (ZoneNames.Find(Zone) is null) yield return $"{key}:Zone is {ZoneNames.Fault(Zone)}";
-        if (JobText.Fault(Input) is { } unfit) yield return $"{key}:Input {unfit}";
-        if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366)) yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";
+        if (!PlainName.Is(name))
+            yield return $"{key} has no plain name; {PlainName.Mend}.";
+        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } fault)
+            yield return $"{key}:Cron is {fault}"; // One that is over must not refuse a restart.
+        if (ZoneNames.Find(Zone) is null)
+            yield return $"{key}:Zone is {ZoneNames.Fault(Zone)}";
+        if (JobText.Fault(Input) is { } unfit)
+            yield return $"{key}:Input {unfit}";
+        if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366))
+            yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";
     }
 }

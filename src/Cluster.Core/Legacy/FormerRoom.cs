@@ -32,32 +32,61 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     public static TakeOver All(StoreAddress store, Action<string> progress, ILogger log, TimeProvider time)
     {
         var rows = new RoomRows(store);
-        return new TakeOver(store, ChatRoomRegion.TypeName, () => new FormerRoom(rows), ChatNames.Former, progress, log, time);
+        return new TakeOver(
+            store,
+            ChatRoomRegion.TypeName,
+            () => new FormerRoom(rows),
+            ChatNames.Former,
+            progress,
+            log,
+            time
+        );
     }
 
     public void Begin(FormerSnapshot snapshot)
     {
-        if (snapshot.Schema != StateSchema) throw new InvalidDataException($"The state is '{snapshot.Schema}', which is no room's.");
+        if (snapshot.Schema != StateSchema)
+            throw new InvalidDataException($"The state is '{snapshot.Schema}', which is no room's.");
         var content = Former.Snapshot.Parser.ParseFrom(snapshot.Payload);
         var state = (RoomSnapshot)Snapshots.Read(Snapshots.Manifests[0], content.State.ToByteArray());
-        _begin = (snapshot.Seq, state with
-        {
-            Clients =
-            [
-                .. content.Clients.OrderBy(c => c.LastUnixMs).Select(c => new ClientCommands(
-                    new ClientId(new UInt128(c.IdHigh, c.IdLow)), c.LowWater, c.LastUnixMs, [.. c.Sequences.Zip(c.EntitySeqs, (sequence, seq) => new ExecutedCommand(sequence, seq, state.Members.Count))])),
-            ],
-        });
+        _begin = (
+            snapshot.Seq,
+            state with
+            {
+                Clients =
+                [
+                    .. content
+                        .Clients.OrderBy(c => c.LastUnixMs)
+                        .Select(c => new ClientCommands(
+                            new ClientId(new UInt128(c.IdHigh, c.IdLow)),
+                            c.LowWater,
+                            c.LastUnixMs,
+                            [
+                                .. c.Sequences.Zip(c.EntitySeqs, (sequence, seq) =>
+                                    new ExecutedCommand(sequence, seq, state.Members.Count)
+                                ),
+                            ]
+                        )),
+                ],
+            }
+        );
     }
 
     public KeptMessage Take(FormerRow row)
     {
         var answer = row.Result.Length > 0 ? Former.RoomReply.Parser.ParseFrom(row.Result) : null;
-        var stored = RoomWire.ReadEvent(row.Kind, row.Payload) with { AtUnixMs = row.AtUnixMs, Command = new CommandId(new ClientId(row.Client), row.ClientSeq), Members = answer?.Members };
+        var stored = RoomWire.ReadEvent(row.Kind, row.Payload) with
+        {
+            AtUnixMs = row.AtUnixMs,
+            Command = new CommandId(new ClientId(row.Client), row.ClientSeq),
+            Members = answer?.Members,
+        };
         (_members, _lastUnixMs) = (answer?.Members, Math.Max(_lastUnixMs, row.AtUnixMs));
-        if (stored.Event is SaidEvent) _messages++;
+        if (stored.Event is SaidEvent)
+            _messages++;
         stored = stored with { Messages = _messages };
-        if (_begin is { } begin && row.Seq > begin.Seq) Restore();
+        if (_begin is { } begin && row.Seq > begin.Seq)
+            Restore();
         if (_begin is null)
         {
             _memory.Replay(stored, row.Seq);
@@ -72,21 +101,46 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
 
     public KeptMessage Save()
     {
-        if (_begin is not null) Restore();
-        if (_members is { } told && told != _memory.Members) throw new InvalidDataException($"Its events make {_memory.Members} members, and its last client was told of {told}.");
+        if (_begin is not null)
+            Restore();
+        if (_members is { } told && told != _memory.Members)
+            throw new InvalidDataException(
+                $"Its events make {_memory.Members} members, and its last client was told of {told}."
+            );
         var snapshot = _memory.Save(_lastUnixMs) with { Messages = _messages };
         _saved = snapshot.Members;
         return Write(Snapshots, snapshot);
     }
 
-    public IReadOnlyList<StoreStatement> Beside(string id) => [.. _saved.Select(m => rows.Member(id, new MemberChange(m.User, m.Since, m.Role)))];
+    public IReadOnlyList<StoreStatement> Beside(string id) =>
+        [.. _saved.Select(m => rows.Member(id, new MemberChange(m.User, m.Since, m.Role)))];
 
-    private static KeptMessage Write(WireType type, object message) => new(type.ManifestOf(message), type.Write(message));
+    private static KeptMessage Write(WireType type, object message) =>
+        new(type.ManifestOf(message), type.Write(message));
 
     private void Restore()
     {
         var (seq, content) = _begin!.Value;
-        _memory.Restore(content with { Clients = [.. content.Clients.Select(c => c with { Commands = [.. c.Commands.Select(e => _answered.TryGetValue(e.Seq, out var members) ? e with { Count = members } : e)] })] }, seq);
+        _memory.Restore(
+            content with
+            {
+                Clients =
+                [
+                    .. content.Clients.Select(c =>
+                        c with
+                        {
+                            Commands =
+                            [
+                                .. c.Commands.Select(e =>
+                                    _answered.TryGetValue(e.Seq, out var members) ? e with { Count = members } : e
+                                ),
+                            ],
+                        }
+                    ),
+                ],
+            },
+            seq
+        );
         _answered.Clear();
         _begin = null;
     }

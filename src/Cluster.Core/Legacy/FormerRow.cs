@@ -10,4 +10,14 @@ namespace ActorCluster.Legacy;
 /// <param name="Result">What the client was answered; empty for nothing.</param>
 /// <param name="AtUnixMs">When its owner decided it.</param>
 /// <param name="StoredUnixMs">When it was written, by the store's clock.</param>
-internal sealed record FormerRow(string Entity, long Seq, UInt128 Client, long ClientSeq, string Kind, byte[] Payload, byte[] Result, long AtUnixMs, long StoredUnixMs);
+internal sealed record FormerRow(
+    string Entity,
+    long Seq,
+    UInt128 Client,
+    long ClientSeq,
+    string Kind,
+    byte[] Payload,
+    byte[] Result,
+    long AtUnixMs,
+    long StoredUnixMs
+);

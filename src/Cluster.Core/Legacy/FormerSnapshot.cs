@@ -19,14 +19,18 @@ internal sealed record FormerSnapshot(string Entity, long Seq, string Schema, by
         {
             Span<byte> seq = stackalloc byte[sizeof(long)];
             BinaryPrimitives.WriteInt64LittleEndian(seq, Seq);
-            var sum = Add(Add(Add(Add(uint.MaxValue, Encoding.UTF8.GetBytes(Entity)), seq), Encoding.UTF8.GetBytes(Schema)), Payload);
+            var sum = Add(
+                Add(Add(Add(uint.MaxValue, Encoding.UTF8.GetBytes(Entity)), seq), Encoding.UTF8.GetBytes(Schema)),
+                Payload
+            );
             return ~sum == Check;
         }
     }
 
     private static uint Add(uint sum, ReadOnlySpan<byte> bytes)
     {
-        foreach (var part in bytes) sum = BitOperations.Crc32C(sum, part);
+        foreach (var part in bytes)
+            sum = BitOperations.Crc32C(sum, part);
         return sum;
     }
 }

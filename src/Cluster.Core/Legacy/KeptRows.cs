@@ -12,13 +12,20 @@ internal abstract class KeptRows(StoreAddress store)
     public static KeptRows At(StoreAddress store, StoreSession db) =>
         store.IsPostgres ? new PostgresKeptRows(store, db) : new SqliteKeptRows(store, db);
 
-    public Task AddEventsAsync(IReadOnlyCollection<KeptRow> rows) => AddAsync(store.Table(JournalSchema.Journal), Events, rows, hasDeleted: true);
+    public Task AddEventsAsync(IReadOnlyCollection<KeptRow> rows) =>
+        AddAsync(store.Table(JournalSchema.Journal), Events, rows, hasDeleted: true);
 
-    public Task AddSnapshotsAsync(IReadOnlyCollection<KeptRow> rows) => AddAsync(store.Table(JournalSchema.Snapshots), Snapshots, rows, hasDeleted: false);
+    public Task AddSnapshotsAsync(IReadOnlyCollection<KeptRow> rows) =>
+        AddAsync(store.Table(JournalSchema.Snapshots), Snapshots, rows, hasDeleted: false);
 
     protected static long Ticks(long unixMs) => DateTime.UnixEpoch.Ticks + (unixMs * TimeSpan.TicksPerMillisecond);
 
-    protected abstract Task WriteAsync(string table, string columns, IReadOnlyCollection<KeptRow> rows, bool hasDeleted);
+    protected abstract Task WriteAsync(
+        string table,
+        string columns,
+        IReadOnlyCollection<KeptRow> rows,
+        bool hasDeleted
+    );
 
     private Task AddAsync(string table, string columns, IReadOnlyCollection<KeptRow> rows, bool hasDeleted) =>
         rows.Count == 0 ? Task.CompletedTask : WriteAsync(table, columns, rows, hasDeleted);

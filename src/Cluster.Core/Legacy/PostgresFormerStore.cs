@@ -20,17 +20,22 @@ internal sealed class PostgresFormerStore(StoreAddress store, StoreSession db) :
     {
         // A free lock proves nothing by itself: after a restart of the server, no node has retaken its lock at once.
         var isFree = await Db.ReadAsync(
-            row => row.GetBoolean(0),
-            $"SELECT pg_try_advisory_xact_lock(hashtextextended(uuid::text || '#' || @inc::text, 0)) FROM {Table("cluster")}",
-            ("inc", member.Inc)).ConfigureAwait(false);
+                row => row.GetBoolean(0),
+                $"SELECT pg_try_advisory_xact_lock(hashtextextended(uuid::text || '#' || @inc::text, 0)) FROM {Table("cluster")}",
+                ("inc", member.Inc)
+            )
+            .ConfigureAwait(false);
         return isFree is [false] ? true : null;
     }
 
     public override Task TakenOverAsync() => Task.CompletedTask;
 
-    protected override async Task<bool> HasTablesAsync() => await Db.CountAsync(
-        "SELECT count(*) FROM pg_tables WHERE schemaname=@schema AND tablename IN ('schema_version', 'cluster', 'member', 'shard', 'journal')",
-        ("schema", Store.Schema)).ConfigureAwait(false) == 5;
+    protected override async Task<bool> HasTablesAsync() =>
+        await Db.CountAsync(
+                "SELECT count(*) FROM pg_tables WHERE schemaname=@schema AND tablename IN ('schema_version', 'cluster', 'member', 'shard', 'journal')",
+                ("schema", Store.Schema)
+            )
+            .ConfigureAwait(false) == 5;
 
     protected override object NewId() => Guid.NewGuid();
 }

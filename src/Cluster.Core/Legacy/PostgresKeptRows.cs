@@ -8,10 +8,16 @@ namespace ActorCluster.Legacy;
 /// <summary>Sends the rows by a binary <c>COPY</c>.</summary>
 internal sealed class PostgresKeptRows(StoreAddress store, StoreSession db) : KeptRows(store)
 {
-    protected override async Task WriteAsync(string table, string columns, IReadOnlyCollection<KeptRow> rows, bool hasDeleted)
+    protected override async Task WriteAsync(
+        string table,
+        string columns,
+        IReadOnlyCollection<KeptRow> rows,
+        bool hasDeleted
+    )
     {
         await using var copy = await ((NpgsqlConnection)db.Connection)
-            .BeginBinaryImportAsync($"COPY {table}({columns}) FROM STDIN (FORMAT BINARY)").ConfigureAwait(false);
+            .BeginBinaryImportAsync($"COPY {table}({columns}) FROM STDIN (FORMAT BINARY)")
+            .ConfigureAwait(false);
         copy.Timeout = TimeSpan.FromMinutes(1);
         foreach (var row in rows)
         {
@@ -22,7 +28,8 @@ internal sealed class PostgresKeptRows(StoreAddress store, StoreSession db) : Ke
             await copy.WriteAsync((long)WireSerializer.Number, NpgsqlDbType.Bigint).ConfigureAwait(false);
             await copy.WriteAsync(row.Message.Manifest, NpgsqlDbType.Text).ConfigureAwait(false);
             await copy.WriteAsync(row.Message.Bytes, NpgsqlDbType.Bytea).ConfigureAwait(false);
-            if (hasDeleted) await copy.WriteAsync(false, NpgsqlDbType.Boolean).ConfigureAwait(false);
+            if (hasDeleted)
+                await copy.WriteAsync(false, NpgsqlDbType.Boolean).ConfigureAwait(false);
         }
         await copy.CompleteAsync().ConfigureAwait(false);
     }

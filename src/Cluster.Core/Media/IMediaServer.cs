@@ -21,7 +21,12 @@ public interface IMediaServer
     /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="MediaException">The room is not open, or its bounds are the former ones.</exception>
-    Task OpenRoomAsync(string room, MediaRoomOptions options, Action<MediaEvent> listener, CancellationToken cancel = default);
+    Task OpenRoomAsync(
+        string room,
+        MediaRoomOptions options,
+        Action<MediaEvent> listener,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Ends a room for all participants. A room that does not exist counts as ended.</summary>
     /// <exception cref="MediaException">Nobody can come in any more, but some may still be there: call it again.</exception>
@@ -40,7 +45,13 @@ public interface IMediaServer
     /// <exception cref="MediaException">
     /// The participant keeps sending the previous streams, or nothing if the offer is from a new connection.
     /// </exception>
-    Task<string> PublishAsync(string room, string person, string offer, IReadOnlyList<MediaKind> kinds, CancellationToken cancel = default);
+    Task<string> PublishAsync(
+        string room,
+        string person,
+        string offer,
+        IReadOnlyList<MediaKind> kinds,
+        CancellationToken cancel = default
+    );
 
     /// <summary>
     /// Sets the complete list of streams that a participant receives, at most 60. Streams that nobody sends are omitted;
@@ -48,7 +59,12 @@ public interface IMediaServer
     /// </summary>
     /// <returns>The offer to answer with <see cref="AnswerAsync"/>.</returns>
     /// <exception cref="MediaException">The participant keeps receiving the previous streams, or nothing. Subscribe again.</exception>
-    Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyCollection<MediaStream> streams, CancellationToken cancel = default);
+    Task<MediaOffer> SubscribeAsync(
+        string room,
+        string person,
+        IReadOnlyCollection<MediaStream> streams,
+        CancellationToken cancel = default
+    );
 
     /// <summary>
     /// Chooses the cameras of which a participant gets the small picture, where their senders send one (simulcast). All others
@@ -60,7 +76,12 @@ public interface IMediaServer
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>How many streams the participant receives small now.</returns>
     /// <exception cref="MediaException">The sizes are as before.</exception>
-    Task<int> ChooseSmallAsync(string room, string person, IReadOnlyCollection<string> senders, CancellationToken cancel = default) => Task.FromResult(0);
+    Task<int> ChooseSmallAsync(
+        string room,
+        string person,
+        IReadOnlyCollection<string> senders,
+        CancellationToken cancel = default
+    ) => Task.FromResult(0);
 
     /// <summary>The SDP answer to the last offer of <see cref="SubscribeAsync"/>.</summary>
     /// <exception cref="MediaException">Choose again to get a new offer.</exception>
@@ -76,7 +97,13 @@ public interface IMediaServer
     /// <param name="candidates">As <c>RTCIceCandidate.candidate</c> has them.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <exception cref="MediaException">There is no such connection.</exception>
-    Task AddCandidatesAsync(string room, string person, MediaWay way, IReadOnlyList<string> candidates, CancellationToken cancel = default);
+    Task AddCandidatesAsync(
+        string room,
+        string person,
+        MediaWay way,
+        IReadOnlyList<string> candidates,
+        CancellationToken cancel = default
+    );
 
     /// <summary>Mutes or unmutes a stream for everyone. This lasts until the participant sends over a new connection.</summary>
     /// <exception cref="MediaException">As it was before, or nobody sends this.</exception>

@@ -15,7 +15,12 @@ public sealed record IceServer(string Url, string? Username = null, string? Cred
     internal static ImmutableArray<IceServer> For(MediaOptions options, string person, DateTimeOffset now)
     {
         var turn = TurnCredentials.For(person, options.TurnSecret, now + s_lifetime);
-        return [.. options.IceServerList.Select(url => IsTurn(url) ? new IceServer(url, turn.Username, turn.Password) : new IceServer(url))];
+        return
+        [
+            .. options.IceServerList.Select(url =>
+                IsTurn(url) ? new IceServer(url, turn.Username, turn.Password) : new IceServer(url)
+            ),
+        ];
     }
 
     internal static bool IsTurn(string url) => url.StartsWith("turn", StringComparison.OrdinalIgnoreCase);

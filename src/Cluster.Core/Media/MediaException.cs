@@ -4,7 +4,8 @@ namespace ActorCluster.Media;
 /// <param name="kind">The kind of failure, which says how to react.</param>
 /// <param name="message">What failed, and the fix.</param>
 /// <param name="inner">The exception that caused this one.</param>
-public sealed class MediaException(MediaFailure kind, string message, Exception? inner = null) : Exception(message, inner)
+public sealed class MediaException(MediaFailure kind, string message, Exception? inner = null)
+    : Exception(message, inner)
 {
     /// <summary>The kind of failure, which says how to react.</summary>
     public MediaFailure Kind { get; } = kind;

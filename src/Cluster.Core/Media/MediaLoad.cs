@@ -10,7 +10,14 @@ internal static class MediaLoad
 
     /// <param name="connections">Connections of people, each way.</param>
     /// <param name="forwarded">What is sent on, once for each who receives it.</param>
-    public static int Of(int connections, IEnumerable<MediaKind> forwarded) => (PerConnection * connections) + forwarded.Sum(Of);
+    public static int Of(int connections, IEnumerable<MediaKind> forwarded) =>
+        (PerConnection * connections) + forwarded.Sum(Of);
 
-    private static int Of(MediaKind kind) => kind switch { MediaKind.Audio => 1, MediaKind.Camera => 2, _ => 3 };
+    private static int Of(MediaKind kind) =>
+        kind switch
+        {
+            MediaKind.Audio => 1,
+            MediaKind.Camera => 2,
+            _ => 3,
+        };
 }

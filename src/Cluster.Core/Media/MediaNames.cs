@@ -11,7 +11,10 @@ internal static class MediaNames
         foreach (var name in names)
         {
             if (name is null || name.Length is 0 or > CharactersMax || name.Any(char.IsControl))
-                throw new MediaException(MediaFailure.Refused, $"A name has {name?.Length ?? 0} characters, or one that cannot be seen; give 1 to {CharactersMax}, none of them a control character.");
+                throw new MediaException(
+                    MediaFailure.Refused,
+                    $"A name has {name?.Length ?? 0} characters, or one that cannot be seen; give 1 to {CharactersMax}, none of them a control character."
+                );
         }
     }
 }

@@ -18,7 +18,8 @@ internal static class MediaOptionsValidator
             yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; give an IP address at which browsers reach this machine, for example 203.0.113.7. Janus takes no media at 127.0.0.1.";
         if (!TryReadPorts(options.UdpPorts, out _))
             yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; give the first and the last port, {PortMin} to 65535, for example 20000-40000.";
-        foreach (var fault in options.RelayAddress.Length > 0 ? RelayFaults(options) : []) yield return fault;
+        foreach (var fault in options.RelayAddress.Length > 0 ? RelayFaults(options) : [])
+            yield return fault;
         foreach (var url in options.IceServerList.Where(url => !IsIceServer(url)))
             yield return $"Cluster:Media:IceServers has '{url}'; give stun: or turn: and a host, for example turn:turn.example.com:3478.";
         if (options.TurnSecret.Length == 0 && options.IceServerList.Any(IceServer.IsTurn))
@@ -29,7 +30,8 @@ internal static class MediaOptionsValidator
     {
         ports = default;
         var dash = text.IndexOf('-', StringComparison.Ordinal);
-        if (dash < 0 || !TryReadPort(text[..dash], out ports.First) || !TryReadPort(text[(dash + 1)..], out ports.Last)) return false;
+        if (dash < 0 || !TryReadPort(text[..dash], out ports.First) || !TryReadPort(text[(dash + 1)..], out ports.Last))
+            return false;
         return ports.First >= PortMin && ports.First < ports.Last && ports.Last <= 65535;
     }
 
@@ -39,18 +41,28 @@ internal static class MediaOptionsValidator
             yield return $"Cluster:Media:RelayAddress is '{options.RelayAddress}'; give an IP address of this machine, for example 10.8.0.2.";
         if (!TryReadPorts(options.RelayPorts, out var relay) || relay.Last - relay.First < 2)
             yield return $"Cluster:Media:RelayPorts is '{options.RelayPorts}'; give three ports or more from {PortMin} on, for example 40001-44000.";
-        else if (TryReadPorts(options.UdpPorts, out var browsers) && relay.First <= browsers.Last && browsers.First <= relay.Last)
+        else if (
+            TryReadPorts(options.UdpPorts, out var browsers)
+            && relay.First <= browsers.Last
+            && browsers.First <= relay.Last
+        )
             yield return $"Cluster:Media:RelayPorts ({options.RelayPorts}) overlaps Cluster:Media:UdpPorts ({options.UdpPorts}); change one.";
     }
 
-    private static bool TryReadPort(string text, out int port) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port);
+    private static bool TryReadPort(string text, out int port) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port);
 
     // "1" would be 0.0.0.1 to the parser; only what is written as it is read is meant.
     private static bool IsAddress(string text) =>
-        IPAddress.TryParse(text, out var address) && address.ToString().Equals(text, StringComparison.OrdinalIgnoreCase)
-        && !address.Equals(IPAddress.Loopback) && !address.Equals(IPAddress.IPv6Loopback) && !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any);
+        IPAddress.TryParse(text, out var address)
+        && address.ToString().Equals(text, StringComparison.OrdinalIgnoreCase)
+        && !address.Equals(IPAddress.Loopback)
+        && !address.Equals(IPAddress.IPv6Loopback)
+        && !address.Equals(IPAddress.Any)
+        && !address.Equals(IPAddress.IPv6Any);
 
     private static bool IsIceServer(string url) =>
-        new[] { "stun:", "stuns:", "turn:", "turns:" }.Any(scheme => url.StartsWith(scheme, StringComparison.OrdinalIgnoreCase) && url.Length > scheme.Length)
-        && !url.Any(c => char.IsWhiteSpace(c) || c is '"' or '/' or '@');
+        new[] { "stun:", "stuns:", "turn:", "turns:" }.Any(scheme =>
+            url.StartsWith(scheme, StringComparison.OrdinalIgnoreCase) && url.Length > scheme.Length
+        ) && !url.Any(c => char.IsWhiteSpace(c) || c is '"' or '/' or '@');
 }

@@ -12,7 +12,10 @@ public readonly record struct MediaStream(string Person, MediaKind Kind)
     internal const int ReceivedMax = 60;
 
     internal static MediaException TooMany(int count) =>
-        new(MediaFailure.Refused, $"{count} streams were chosen; {ReceivedMax} are allowed. Leave out those that are not shown.");
+        new(
+            MediaFailure.Refused,
+            $"{count} streams were chosen; {ReceivedMax} are allowed. Leave out those that are not shown."
+        );
 }
 
 /// <summary>What a stream shows or lets hear. A person sends at most one of each.</summary>

@@ -7,31 +7,53 @@ namespace ActorCluster.Media;
 /// <param name="Text">What the server may see: as it came, but with candidates in words of our own.</param>
 /// <param name="Session">The same for all offers of one <c>RTCPeerConnection</c>.</param>
 /// <param name="Sections">Type (<c>audio</c> or <c>video</c>) and <c>mid</c> of each media section.</param>
-internal sealed record SessionDescription(string Text, string Session, ImmutableArray<(string Type, string Mid)> Sections)
+internal sealed record SessionDescription(
+    string Text,
+    string Session,
+    ImmutableArray<(string Type, string Mid)> Sections
+)
 {
     public const int CharactersMax = 60_000;
 
     /// <exception cref="MediaException">It is no such thing, or too long.</exception>
     public static SessionDescription Read(string sdp, Candidates candidates)
     {
-        if (sdp.Length > CharactersMax) throw Fault($"has {sdp.Length:N0} characters; {CharactersMax:N0} are allowed. Offer fewer codecs or streams");
-        if (!sdp.StartsWith("v=0\r\n", StringComparison.Ordinal) && !sdp.StartsWith("v=0\n", StringComparison.Ordinal)) throw Fault("does not begin with v=0. Send what RTCPeerConnection gives");
+        if (sdp.Length > CharactersMax)
+            throw Fault(
+                $"has {sdp.Length:N0} characters; {CharactersMax:N0} are allowed. Offer fewer codecs or streams"
+            );
+        if (!sdp.StartsWith("v=0\r\n", StringComparison.Ordinal) && !sdp.StartsWith("v=0\n", StringComparison.Ordinal))
+            throw Fault("does not begin with v=0. Send what RTCPeerConnection gives");
 
         var (kept, session) = (new StringBuilder(sdp.Length), "");
         var sections = ImmutableArray.CreateBuilder<(string Type, string Mid)>();
         foreach (var line in sdp.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.TrimEnd('\r')))
         {
-            if (line.Length < 2 || !char.IsAsciiLetterLower(line[0]) || line[1] != '=' || line.Any(c => c is < ' ' or > '~')) throw Fault("has a line that is none of SDP");
+            if (
+                line.Length < 2
+                || !char.IsAsciiLetterLower(line[0])
+                || line[1] != '='
+                || line.Any(c => c is < ' ' or > '~')
+            )
+                throw Fault("has a line that is none of SDP");
             var sent = line;
-            if (line.StartsWith("o=", StringComparison.Ordinal)) session = string.Join(' ', line.Split(' ').Take(2));
-            else if (line.StartsWith("m=", StringComparison.Ordinal)) sections.Add((TypeOf(line), ""));
-            else if (line.StartsWith("a=mid:", StringComparison.Ordinal) && sections.Count > 0) sections[^1] = (sections[^1].Type, line["a=mid:".Length..]);
-            else if (line.StartsWith("a=candidate:", StringComparison.OrdinalIgnoreCase)) sent = candidates.Take(line[2..]) is { } candidate ? "a=" + candidate : "";
-            else if (line.StartsWith("a=remote-candidates", StringComparison.OrdinalIgnoreCase)) sent = "";
-            if (sent.Length > 0) kept.Append(sent).Append("\r\n");
+            if (line.StartsWith("o=", StringComparison.Ordinal))
+                session = string.Join(' ', line.Split(' ').Take(2));
+            else if (line.StartsWith("m=", StringComparison.Ordinal))
+                sections.Add((TypeOf(line), ""));
+            else if (line.StartsWith("a=mid:", StringComparison.Ordinal) && sections.Count > 0)
+                sections[^1] = (sections[^1].Type, line["a=mid:".Length..]);
+            else if (line.StartsWith("a=candidate:", StringComparison.OrdinalIgnoreCase))
+                sent = candidates.Take(line[2..]) is { } candidate ? "a=" + candidate : "";
+            else if (line.StartsWith("a=remote-candidates", StringComparison.OrdinalIgnoreCase))
+                sent = "";
+            if (sent.Length > 0)
+                kept.Append(sent).Append("\r\n");
         }
-        if (session.Length == 0 || sections.Count == 0) throw Fault("has no origin or no media section");
-        if (sections.Any(s => s.Mid.Length == 0) || sections.DistinctBy(s => s.Mid).Count() < sections.Count) throw Fault("has a media section without a mid of its own");
+        if (session.Length == 0 || sections.Count == 0)
+            throw Fault("has no origin or no media section");
+        if (sections.Any(s => s.Mid.Length == 0) || sections.DistinctBy(s => s.Mid).Count() < sections.Count)
+            throw Fault("has a media section without a mid of its own");
         return new(kept.ToString(), session, sections.ToImmutable());
     }
 
@@ -39,25 +61,33 @@ internal sealed record SessionDescription(string Text, string Session, Immutable
     /// <exception cref="MediaException">The kinds do not fit the sections.</exception>
     public ImmutableArray<(string Mid, MediaKind Kind)> Name(IReadOnlyList<MediaKind> kinds)
     {
-        if (kinds.Count != Sections.Length) throw Fault($"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Give one for each");
+        if (kinds.Count != Sections.Length)
+            throw Fault($"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Give one for each");
         for (var i = 0; i < kinds.Count; i++)
         {
-            if (!Enum.IsDefined(kinds[i]) || Sections[i].Type != (kinds[i] == MediaKind.Audio ? "audio" : "video")) throw Fault($"has {Sections[i].Type} in section {i + 1}, which cannot be {kinds[i]}");
+            if (!Enum.IsDefined(kinds[i]) || Sections[i].Type != (kinds[i] == MediaKind.Audio ? "audio" : "video"))
+                throw Fault($"has {Sections[i].Type} in section {i + 1}, which cannot be {kinds[i]}");
         }
         return [.. Sections.Select((section, i) => (section.Mid, kinds[i]))];
     }
 
     /// <summary>The format of what is sent after an answer.</summary>
-    public static RtpFormat FormatOf(string answer) => new(
-        answer.Contains("\na=simulcast:", StringComparison.Ordinal),
-        ExtensionId(answer, "urn:ietf:params:rtp-hdrext:ssrc-audio-level"),
-        ExtensionId(answer, "urn:3gpp:video-orientation"));
+    public static RtpFormat FormatOf(string answer) =>
+        new(
+            answer.Contains("\na=simulcast:", StringComparison.Ordinal),
+            ExtensionId(answer, "urn:ietf:params:rtp-hdrext:ssrc-audio-level"),
+            ExtensionId(answer, "urn:3gpp:video-orientation")
+        );
 
     /// <summary>From a line such as <c>a=extmap:1/recvonly URI</c>.</summary>
-    private static int ExtensionId(string sdp, string uri) => sdp.Split('\n')
-        .Where(line => line.StartsWith("a=extmap:", StringComparison.Ordinal) && line.Contains($" {uri}", StringComparison.Ordinal))
-        .Select(line => int.TryParse(line.Split(':', '/', ' ')[1], out var id) ? id : 0)
-        .FirstOrDefault();
+    private static int ExtensionId(string sdp, string uri) =>
+        sdp.Split('\n')
+            .Where(line =>
+                line.StartsWith("a=extmap:", StringComparison.Ordinal)
+                && line.Contains($" {uri}", StringComparison.Ordinal)
+            )
+            .Select(line => int.TryParse(line.Split(':', '/', ' ')[1], out var id) ? id : 0)
+            .FirstOrDefault();
 
     private static string TypeOf(string line) =>
         line.StartsWith("m=audio ", StringComparison.Ordinal) ? "audio"

@@ -15,6 +15,9 @@ internal readonly record struct TurnCredentials(string Username, string Password
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(person)), 0, 16);
         var name = string.Create(CultureInfo.InvariantCulture, $"{until.ToUnixTimeSeconds()}:{hash}");
         // SHA-1 is what TURN servers take; as a key for HMAC it is sound.
-        return new(name, Convert.ToBase64String(HMACSHA1.HashData(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(name))));
+        return new(
+            name,
+            Convert.ToBase64String(HMACSHA1.HashData(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(name)))
+        );
     }
 }

@@ -5,7 +5,8 @@ using ActorCluster.Membership;
 namespace ActorCluster.Notifications;
 
 /// <summary>Mails and webhooks, if any are configured.</summary>
-internal sealed class NotificationsFeature(NodeState node, ControllerRegistry controllers, NotifyOptions options) : NodeFeature
+internal sealed class NotificationsFeature(NodeState node, ControllerRegistry controllers, NotifyOptions options)
+    : NodeFeature
 {
     private Notifier? _notifier;
 
@@ -13,7 +14,8 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
 
     public override void Configure(NodeContext context)
     {
-        if (!options.IsOn) return;
+        if (!options.IsOn)
+            return;
         _notifier = new Notifier(options, node.AdminLine, context.Tasks, TimeProvider.System);
         controllers.Add(Notifier.Name, null, _ => _notifier, alwaysFailsOver: true);
     }
@@ -21,11 +23,17 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (_notifier is not null)
-            context.WhileServing.Start(stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop), context.Log);
+            context.WhileServing.Start(
+                stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop),
+                context.Log
+            );
 
         // No controller runs without the database, so the oldest reachable host reports that outage.
         bool IsFirst() =>
-            membership.Snapshot.Members
-                .FirstOrDefault(row => controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row))?.Id == membership.Self.Id;
+            membership
+                .Snapshot.Members.FirstOrDefault(row =>
+                    controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row)
+                )
+                ?.Id == membership.Self.Id;
     }
 }

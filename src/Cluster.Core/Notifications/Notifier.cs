@@ -44,7 +44,12 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
     /// <param name="isFirst">No node that could tell, and that this one hears, is older.</param>
     /// <param name="chronicle">Told when the store is back.</param>
     /// <param name="stop">Ends it.</param>
-    public async Task WatchStoreAsync(MembershipAgent membership, Func<bool> isFirst, EventWriter chronicle, CancellationToken stop)
+    public async Task WatchStoreAsync(
+        MembershipAgent membership,
+        Func<bool> isFirst,
+        EventWriter chronicle,
+        CancellationToken stop
+    )
     {
         var node = membership.Self.Name;
         for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
@@ -55,24 +60,41 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
                 continue;
             }
 
-            if (membership.StoreFault is not null) since = Math.Min(since, membership.ReadAt);
-            if (Stopwatch.GetElapsedTime(since) < options.Gather || (membership.StoreFault is not null && !isFirst())) continue;
+            if (membership.StoreFault is not null)
+                since = Math.Min(since, membership.ReadAt);
+            if (Stopwatch.GetElapsedTime(since) < options.Gather || (membership.StoreFault is not null && !isFirst()))
+                continue;
             var away = ClusterEvent.New(ClusterEvent.Store, node, trouble) with { At = time.GetUtcNow() };
             using var back = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            var telling = Task.WhenAll(_channels.Where(c => KindsOf(c).Contains(ClusterEvent.Store)).Select(c => InsistAsync(c, [away], back.Token)));
-            while (Trouble() is not null) await Task.Delay(LookEvery, stop).ConfigureAwait(false);
+            var telling = Task.WhenAll(
+                _channels
+                    .Where(c => KindsOf(c).Contains(ClusterEvent.Store))
+                    .Select(c => InsistAsync(c, [away], back.Token))
+            );
+            while (Trouble() is not null)
+                await Task.Delay(LookEvery, stop).ConfigureAwait(false);
             await back.CancelAsync().ConfigureAwait(false);
             await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _failures.Clear();
-            chronicle.Tell(ClusterEvent.New(ClusterEvent.Store, node, $"The database is available to {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"));
+            chronicle.Tell(
+                ClusterEvent.New(
+                    ClusterEvent.Store,
+                    node,
+                    $"The database is available to {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"
+                )
+            );
             await Task.Delay(options.Pause, stop).ConfigureAwait(false);
             since = Stopwatch.GetTimestamp();
         }
 
         // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
-        string? Trouble() => membership.StoreFault is { } fault
-            ? $"The database is unavailable to {node}: {OneLine.Of(fault)}"
-            : line.Store.Health.Findings().Select(finding => $"{node}: {OneLine.Of(finding.Text)}").FirstOrDefault();
+        string? Trouble() =>
+            membership.StoreFault is { } fault
+                ? $"The database is unavailable to {node}: {OneLine.Of(fault)}"
+                : line
+                    .Store.Health.Findings()
+                    .Select(finding => $"{node}: {OneLine.Of(finding.Text)}")
+                    .FirstOrDefault();
     }
 
     private BackgroundTask TaskOf(IChannel channel)
@@ -88,13 +110,16 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
         {
             if (sent.Count == 0)
             {
-                if ((await UntoldAsync(channel, 1).ConfigureAwait(false)).Count == 0) return NextStep.AfterPeriod;
+                if ((await UntoldAsync(channel, 1).ConfigureAwait(false)).Count == 0)
+                    return NextStep.AfterPeriod;
                 await Task.Delay(options.Gather, stop).ConfigureAwait(false);
                 sent = await UntoldAsync(channel, MessageMax).ConfigureAwait(false);
-                if (sent.Count > 0) await InsistAsync(channel, sent, stop).ConfigureAwait(false);
+                if (sent.Count > 0)
+                    await InsistAsync(channel, sent, stop).ConfigureAwait(false);
             }
 
-            await line.WriteAsync(db => new EventTable(line.Store, db).ToldAsync(channel.Bit, sent)).ConfigureAwait(false);
+            await line.WriteAsync(db => new EventTable(line.Store, db).ToldAsync(channel.Bit, sent))
+                .ConfigureAwait(false);
             sent = [];
             return NextStep.After(options.Pause + LookEvery);
         }
@@ -102,29 +127,43 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
 
     private async Task InsistAsync(IChannel channel, List<ClusterEvent> events, CancellationToken stop)
     {
-        var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', events.Select(e => e.Id)))), 0, 16);
+        var id = Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', events.Select(e => e.Id)))),
+            0,
+            16
+        );
         var receiver = _pauses.GetOrAdd(channel, _ => new ReceiverPause());
-        for (; time.GetUtcNow() - events[^1].At < WorthTellingFor; await Task.Delay(options.Pause, stop).ConfigureAwait(false))
+        for (
+            ;
+            time.GetUtcNow() - events[^1].At < WorthTellingFor;
+            await Task.Delay(options.Pause, stop).ConfigureAwait(false)
+        )
         {
             await receiver.WaitAsync(stop).ConfigureAwait(false);
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
             limit.CancelAfter(SentWithin);
             try
             {
-                if (await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false) is { } partly) _failures[channel.Name] = OneLine.Of(partly);
-                else _failures.TryRemove(channel.Name, out _);
+                if (await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false) is { } partly)
+                    _failures[channel.Name] = OneLine.Of(partly);
+                else
+                    _failures.TryRemove(channel.Name, out _);
                 return;
             }
             catch (Exception cause) when (!stop.IsCancellationRequested)
             {
                 receiver.Note(cause);
-                _failures[channel.Name] = limit.IsCancellationRequested ? $"no answer within {SentWithin}" : OneLine.Of(cause.Message, 200);
+                _failures[channel.Name] = limit.IsCancellationRequested
+                    ? $"no answer within {SentWithin}"
+                    : OneLine.Of(cause.Message, 200);
             }
         }
     }
 
     private Task<List<ClusterEvent>> UntoldAsync(IChannel channel, int most) =>
-        line.ReadAsync(db => new EventTable(line.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), WorthTellingFor, most));
+        line.ReadAsync(db =>
+            new EventTable(line.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), WorthTellingFor, most)
+        );
 
     private static IEnumerable<string> KindsOf(IChannel channel) => CommaList.Split(channel.Events.ToLowerInvariant());
 }

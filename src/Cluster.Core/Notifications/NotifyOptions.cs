@@ -26,14 +26,18 @@ public sealed class NotifyOptions
 
     internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
 
-    internal IEnumerable<string> Faults() => Mail.Faults().Concat(Webhook.Faults()).Concat(Own()).Select(fault => $"Cluster:Notify:{fault}");
+    internal IEnumerable<string> Faults() =>
+        Mail.Faults().Concat(Webhook.Faults()).Concat(Own()).Select(fault => $"Cluster:Notify:{fault}");
 
     private IEnumerable<string> Own()
     {
-        if (Gather < TimeSpan.Zero || Gather > TimeSpan.FromHours(1)) yield return $"Gather is {Gather}; give 00:00:00 to 01:00:00.";
-        if (Pause < TimeSpan.FromSeconds(1) || Pause > TimeSpan.FromHours(1)) yield return $"Pause is {Pause}; give 00:00:01 to 01:00:00.";
+        if (Gather < TimeSpan.Zero || Gather > TimeSpan.FromHours(1))
+            yield return $"Gather is {Gather}; give 00:00:00 to 01:00:00.";
+        if (Pause < TimeSpan.FromSeconds(1) || Pause > TimeSpan.FromHours(1))
+            yield return $"Pause is {Pause}; give 00:00:01 to 01:00:00.";
         foreach (var (key, events) in new[] { (nameof(Mail), Mail.Events), (nameof(Webhook), Webhook.Events) })
-            if (CommaList.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any()) yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
+            if (CommaList.Split(events.ToLowerInvariant()).Except(ClusterEvent.Kinds).Any())
+                yield return $"{key}:Events is '{events}'; give some of {string.Join(", ", ClusterEvent.Kinds)}.";
     }
 }
 
@@ -66,15 +70,26 @@ public sealed class MailOptions
     /// <summary>The kinds of events to send, separated by commas; by default, all but <c>task</c>.</summary>
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
-    internal string[] Receivers => To.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    internal string[] Receivers =>
+        To.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    internal Uri? ServerUrl => Uri.TryCreate(Server.Contains("//", StringComparison.Ordinal) ? Server : $"smtp://{Server}", UriKind.Absolute, out var url) ? url : null;
+    internal Uri? ServerUrl =>
+        Uri.TryCreate(
+            Server.Contains("//", StringComparison.Ordinal) ? Server : $"smtp://{Server}",
+            UriKind.Absolute,
+            out var url
+        )
+            ? url
+            : null;
 
     internal IEnumerable<string> Faults()
     {
-        if (To.Length == 0) yield break;
-        if (Receivers.Length == 0 || !Receivers.All(IsAddress)) yield return $"Mail:To is '{OneLine.Of(To)}'; give addresses like ops@example.com, separated by commas.";
-        if (From.Length > 0 && !IsAddress(From)) yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
+        if (To.Length == 0)
+            yield break;
+        if (Receivers.Length == 0 || !Receivers.All(IsAddress))
+            yield return $"Mail:To is '{OneLine.Of(To)}'; give addresses like ops@example.com, separated by commas.";
+        if (From.Length > 0 && !IsAddress(From))
+            yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
             yield return "Mail:Server names no server; give smtp://host:port or smtps://host:port, and User and Password beside it.";
         if (RootCertificate.Length > 0 && ReadRoots().Count == 0)
@@ -96,7 +111,8 @@ public sealed class MailOptions
         }
     }
 
-    private static bool IsAddress(string text) => !text.Any(char.IsControl) && MailAddress.TryCreate(text, out _) && MimeKit.MailboxAddress.TryParse(text, out _);
+    private static bool IsAddress(string text) =>
+        !text.Any(char.IsControl) && MailAddress.TryCreate(text, out _) && MimeKit.MailboxAddress.TryParse(text, out _);
 }
 
 /// <summary>Notifications as signed JSON.</summary>
@@ -113,9 +129,11 @@ public sealed class WebhookOptions
 
     internal IEnumerable<string> Faults()
     {
-        if (Url.Length == 0) yield break;
+        if (Url.Length == 0)
+            yield break;
         if (!StandardWebhook.IsUrl(Url))
             yield return "Webhook:Url cannot be used; give an http or https URL that is not link-local, without name and password.";
-        if (Secret.Length < 16) yield return "Webhook:Secret is shorter than 16 characters; give a long random text, for example the output of: openssl rand -hex 32";
+        if (Secret.Length < 16)
+            yield return "Webhook:Secret is shorter than 16 characters; give a long random text, for example the output of: openssl rand -hex 32";
     }
 }

@@ -14,21 +14,25 @@ internal sealed class ReceiverPause
     {
         get
         {
-            lock (_gate) return _until - Stopwatch.GetElapsedTime(_origin);
+            lock (_gate)
+                return _until - Stopwatch.GetElapsedTime(_origin);
         }
     }
 
     /// <summary>Extends the pause if a failure asks for that.</summary>
     public void Note(Exception failure)
     {
-        if (failure is not WebhookRejectedException rejected) return;
+        if (failure is not WebhookRejectedException rejected)
+            return;
         var until = Stopwatch.GetElapsedTime(_origin) + rejected.Wait;
-        lock (_gate) _until = until > _until ? until : _until;
+        lock (_gate)
+            _until = until > _until ? until : _until;
     }
 
     public async Task WaitAsync(CancellationToken cancel)
     {
         // A delay is cut to whole milliseconds, and the rest must not be waited for by spinning.
-        while (Left is { Ticks: > 0 } left) await Task.Delay(left + TimeSpan.FromMilliseconds(1), cancel).ConfigureAwait(false);
+        while (Left is { Ticks: > 0 } left)
+            await Task.Delay(left + TimeSpan.FromMilliseconds(1), cancel).ConfigureAwait(false);
     }
 }

@@ -14,14 +14,18 @@ internal static class RetryAfter
     /// <param name="now">For an answer without <c>Date</c>.</param>
     public static TimeSpan Of(HttpResponseHeaders headers, DateTimeOffset now)
     {
-        if (!headers.NonValidated.TryGetValues("Retry-After", out var values)) return TimeSpan.Zero;
+        if (!headers.NonValidated.TryGetValues("Retry-After", out var values))
+            return TimeSpan.Zero;
         var seconds = values.Select(value => SecondsOf(value.Trim(), headers.Date ?? now)).DefaultIfEmpty().Max();
         return TimeSpan.FromSeconds(Math.Clamp(seconds, 0, Longest.TotalSeconds));
     }
 
     /// <summary>.NET's parser takes neither fractions nor numbers beyond 32 bits, and receivers send both.</summary>
     private static double SecondsOf(string value, DateTimeOffset now) =>
-        value is [>= '0' and <= '9', ..] && double.TryParse(value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds) ? seconds
-        : RetryConditionHeaderValue.TryParse(value, out var parsed) && parsed.Date is { } date ? (date - now).TotalSeconds
+        value is [>= '0' and <= '9', ..]
+        && double.TryParse(value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
+            ? seconds
+        : RetryConditionHeaderValue.TryParse(value, out var parsed) && parsed.Date is { } date
+            ? (date - now).TotalSeconds
         : 0;
 }

@@ -14,9 +14,18 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
 
     public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
-        var told = events.Select(e => new JsonObject { ["id"] = e.Id, ["at"] = e.At, ["kind"] = e.Kind, ["node"] = e.Node, ["text"] = e.Text });
+        var told = events.Select(e => new JsonObject
+        {
+            ["id"] = e.Id,
+            ["at"] = e.At,
+            ["kind"] = e.Kind,
+            ["node"] = e.Node,
+            ["text"] = e.Text,
+        });
         var body = new JsonObject { ["events"] = new JsonArray([.. told]) }.ToJsonString();
-        await StandardWebhook.PostAsync(options.Url, [options.Secret], id, body, time.GetUtcNow(), cancel).ConfigureAwait(false);
+        await StandardWebhook
+            .PostAsync(options.Url, [options.Secret], id, body, time.GetUtcNow(), cancel)
+            .ConfigureAwait(false);
         return null;
     }
 }

@@ -28,7 +28,10 @@ internal sealed class ClusterJournal : SqlWriteJournal
 
     /// <summary>Waits for the actor's write in flight, which its next incarnation must see.</summary>
     public override Task<long> ReadHighestSequenceNrAsync(
-        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+        string persistenceId,
+        long fromSequenceNr,
+        CancellationToken cancellationToken
+    )
     {
         return _writing.TryGetValue(persistenceId, out var writing) ? ReadAfterAsync(writing) : ReadAsync();
 
@@ -43,19 +46,29 @@ internal sealed class ClusterJournal : SqlWriteJournal
 
     /// <exception cref="InvalidDataException">An event cannot be deserialized. The serializer's error is inside.</exception>
     public override async Task ReplayMessagesAsync(
-        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
-        Action<IPersistentRepresentation> recoveryCallback)
+        IActorContext context,
+        string persistenceId,
+        long fromSequenceNr,
+        long toSequenceNr,
+        long max,
+        Action<IPersistentRepresentation> recoveryCallback
+    )
     {
         var after = Math.Max(fromSequenceNr, 1) - 1;
         while (after < toSequenceNr && max > 0)
         {
-            var page = await _queries.EventsAsync(persistenceId, after + 1, Math.Min(toSequenceNr - after, max)).ConfigureAwait(false);
-            if (page is null) return;
+            var page = await _queries
+                .EventsAsync(persistenceId, after + 1, Math.Min(toSequenceNr - after, max))
+                .ConfigureAwait(false);
+            if (page is null)
+                return;
             foreach (var row in page)
             {
                 after = row.Seq;
-                if (after > toSequenceNr) return;
-                if (row.IsDeleted) continue;
+                if (after > toSequenceNr)
+                    return;
+                if (row.IsDeleted)
+                    continue;
                 recoveryCallback(EventOf(persistenceId, row));
                 max--;
             }
@@ -64,11 +77,15 @@ internal sealed class ClusterJournal : SqlWriteJournal
 
     /// <returns>Null if all were written. Else, for each write, why it cannot be serialized, or null; the others were written.</returns>
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
-        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
+        IEnumerable<AtomicWrite> messages,
+        CancellationToken cancellationToken
+    )
     {
         var batch = new WriteBatch(_system);
-        foreach (var write in messages) batch.Add(write);
-        if (batch.ToWork(cancellationToken) is not { } events) return batch.Rejections!;
+        foreach (var write in messages)
+            batch.Add(write);
+        if (batch.ToWork(cancellationToken) is not { } events)
+            return batch.Rejections!;
 
         var writing = _writing[events.Id] = _store.WriteAsync(events);
         try
@@ -82,15 +99,28 @@ internal sealed class ClusterJournal : SqlWriteJournal
         }
     }
 
-    protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
-        _store.WriteAsync(new StatementWork(JournalRows.DeleteUpTo(_store.Address, persistenceId, toSequenceNr), cancellationToken));
+    protected override Task DeleteMessagesToAsync(
+        string persistenceId,
+        long toSequenceNr,
+        CancellationToken cancellationToken
+    ) =>
+        _store.WriteAsync(
+            new StatementWork(JournalRows.DeleteUpTo(_store.Address, persistenceId, toSequenceNr), cancellationToken)
+        );
 
     private Persistent EventOf(string id, in PersistedRow row)
     {
         try
         {
             var payload = StoredBytes.Read(row, _system, _defaultSerializer);
-            return new Persistent(payload, row.Seq, id, row.Manifest, sender: ActorRefs.NoSender, timestamp: row.Created);
+            return new Persistent(
+                payload,
+                row.Seq,
+                id,
+                row.Manifest,
+                sender: ActorRefs.NoSender,
+                timestamp: row.Created
+            );
         }
         catch (Exception cause)
         {

@@ -27,11 +27,16 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
 
     /// <remarks>Like Akka's SQL snapshot store, it ignores the lower bounds of the criteria.</remarks>
     protected override async Task<SelectedSnapshot?> LoadAsync(
-        string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken)
+        string persistenceId,
+        SnapshotSelectionCriteria criteria,
+        CancellationToken cancellationToken
+    )
     {
-        var found = await _queries.SnapshotAsync(persistenceId, criteria.MaxSequenceNr, criteria.MaxTimeStamp, cancellationToken)
+        var found = await _queries
+            .SnapshotAsync(persistenceId, criteria.MaxSequenceNr, criteria.MaxTimeStamp, cancellationToken)
             .ConfigureAwait(false);
-        if (found is not [var row]) return null;
+        if (found is not [var row])
+            return null;
         var metadata = new SnapshotMetadata(persistenceId, row.Seq, new DateTime(row.Created));
         return new SelectedSnapshot(metadata, StoredBytes.Read(row, _system, _defaultSerializer));
     }
@@ -43,13 +48,15 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
             snapshot is IReplacesOlder
                 ? _rows.Replace(metadata.PersistenceId, metadata.SequenceNr, metadata.Timestamp, content)
                 : _rows.Save(metadata.PersistenceId, metadata.SequenceNr, metadata.Timestamp, content),
-            cancellationToken);
+            cancellationToken
+        );
     }
 
     /// <summary>Akka calls this just before it deletes the snapshot of a failed save.</summary>
     protected override bool ReceivePluginInternal(object message)
     {
-        if (message is SaveSnapshotFailure failure) _failedSave = failure.Metadata;
+        if (message is SaveSnapshotFailure failure)
+            _failedSave = failure.Metadata;
         return base.ReceivePluginInternal(message);
     }
 
@@ -59,14 +66,31 @@ internal sealed class ClusterSnapshots : SqlSnapshotStore
     /// </remarks>
     protected override Task DeleteAsync(SnapshotMetadata metadata, CancellationToken cancellationToken)
     {
-        if (ReferenceEquals(metadata, Interlocked.Exchange(ref _failedSave, null))) return Task.CompletedTask;
+        if (ReferenceEquals(metadata, Interlocked.Exchange(ref _failedSave, null)))
+            return Task.CompletedTask;
         var atMax = metadata.Timestamp > DateTime.MinValue ? metadata.Timestamp : DateTime.MaxValue;
-        return WriteAsync(_rows.Delete(metadata.PersistenceId, metadata.SequenceNr, metadata.SequenceNr, DateTime.MinValue, atMax), cancellationToken);
+        return WriteAsync(
+            _rows.Delete(metadata.PersistenceId, metadata.SequenceNr, metadata.SequenceNr, DateTime.MinValue, atMax),
+            cancellationToken
+        );
     }
 
-    protected override Task DeleteAsync(string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken) => WriteAsync(
-        _rows.Delete(persistenceId, criteria.MinSequenceNr, criteria.MaxSequenceNr, criteria.MinTimestamp ?? DateTime.MinValue, criteria.MaxTimeStamp),
-        cancellationToken);
+    protected override Task DeleteAsync(
+        string persistenceId,
+        SnapshotSelectionCriteria criteria,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            _rows.Delete(
+                persistenceId,
+                criteria.MinSequenceNr,
+                criteria.MaxSequenceNr,
+                criteria.MinTimestamp ?? DateTime.MinValue,
+                criteria.MaxTimeStamp
+            ),
+            cancellationToken
+        );
 
-    private Task WriteAsync(StoreStatement[] statements, CancellationToken cancel) => _store.WriteAsync(new StatementWork(statements, cancel));
+    private Task WriteAsync(StoreStatement[] statements, CancellationToken cancel) =>
+        _store.WriteAsync(new StatementWork(statements, cancel));
 }

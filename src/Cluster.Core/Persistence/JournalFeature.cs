@@ -7,12 +7,17 @@ namespace ActorCluster.Persistence;
 /// <summary>Our journal and snapshot store, and the probe that tells whether writes succeed.</summary>
 internal sealed class JournalFeature(NodeState node) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("journal", 1, JournalSchema.Statements), new("journal", 2, TagRepair.Statements)];
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("journal", 1, JournalSchema.Statements),
+        new("journal", 2, TagRepair.Statements),
+    ];
 
     private readonly TaskCompletionSource _tablesReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <remarks>In our own cluster, an actor that starts before the node may be holding up the node's start, so it must not wait.</remarks>
-    public JournalStore Store => field ??= new(node.Store) { TablesReady = node.OwnsCluster ? Task.CompletedTask : _tablesReady.Task };
+    public JournalStore Store =>
+        field ??= new(node.Store) { TablesReady = node.OwnsCluster ? Task.CompletedTask : _tablesReady.Task };
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
@@ -33,5 +38,8 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
-        context.WhileServing.Start(new WriteWatch(Store.EndingWith(context.System), node.Name, context.Log).RunAsync, context.Log);
+        context.WhileServing.Start(
+            new WriteWatch(Store.EndingWith(context.System), node.Name, context.Log).RunAsync,
+            context.Log
+        );
 }

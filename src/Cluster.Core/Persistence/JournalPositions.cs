@@ -16,15 +16,15 @@ internal static class JournalPositions
     /// <summary>Selects the newest position. It passes over temporary rows, whose positions SQLite reuses.</summary>
     public static string Newest(StoreAddress store, string temporaryPrefix) =>
         $"""
-        SELECT ordering FROM {store.Table(JournalSchema.Journal)}
-        WHERE {store.Sql.Position}(persistence_id, '{temporaryPrefix}') <> 1 ORDER BY ordering DESC LIMIT 1
-        """;
+            SELECT ordering FROM {store.Table(JournalSchema.Journal)}
+            WHERE {store.Sql.Position}(persistence_id, '{temporaryPrefix}') <> 1 ORDER BY ordering DESC LIMIT 1
+            """;
 
     /// <summary>Waits until no row can appear below a position that was visible before the call.</summary>
     /// <inheritdoc cref="WritersAsync" path="/exception" />
     public static async Task SettleAsync(StoreAddress store, StoreReader reader, CancellationToken stop)
     {
-        for (var writers = await WritersAsync(store, reader).ConfigureAwait(false); writers.Count > 0;)
+        for (var writers = await WritersAsync(store, reader).ConfigureAwait(false); writers.Count > 0; )
         {
             await Task.Delay(s_writersPause, stop).ConfigureAwait(false);
             writers = [.. writers.Intersect(await WritersAsync(store, reader).ConfigureAwait(false))];
@@ -35,7 +35,8 @@ internal static class JournalPositions
     /// <exception cref="NpgsqlException">The server is a standby, which does not know the primary's writers.</exception>
     public static async Task<List<string>> WritersAsync(StoreAddress store, StoreReader reader)
     {
-        if (store.Engine.HasOneWriter) return [];
+        if (store.Engine.HasOneWriter)
+            return [];
         var statement = new StoreStatement(
             """
             SELECT pg_is_in_recovery(), ARRAY(
@@ -43,8 +44,11 @@ internal static class JournalPositions
                 WHERE relation = to_regclass(@journal) AND mode = 'RowExclusiveLock'
                     AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))
             """,
-            ("journal", store.Table(JournalSchema.Journal)));
-        var answer = await reader.ReadAsync(statement, row => (IsStandby: row.GetBoolean(0), Writers: row.GetFieldValue<string[]>(1))).ConfigureAwait(false);
+            ("journal", store.Table(JournalSchema.Journal))
+        );
+        var answer = await reader
+            .ReadAsync(statement, row => (IsStandby: row.GetBoolean(0), Writers: row.GetFieldValue<string[]>(1)))
+            .ConfigureAwait(false);
         return answer[0].IsStandby ? throw new NpgsqlException(PostgresHosts.ReadOnly) : [.. answer[0].Writers];
     }
 }

@@ -12,9 +12,9 @@ internal static class JournalRows
         string[] statements =
         [
             $"""
-            DELETE FROM {journal} WHERE persistence_id = @id AND sequence_number <= @to
-            AND sequence_number < (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = @id)
-            """,
+                DELETE FROM {journal} WHERE persistence_id = @id AND sequence_number <= @to
+                AND sequence_number < (SELECT max(sequence_number) FROM {journal} WHERE persistence_id = @id)
+                """,
             $"UPDATE {journal} SET deleted = TRUE WHERE persistence_id = @id AND sequence_number <= @to",
             $"DELETE FROM {tags} WHERE persistence_id = @id AND sequence_nr <= @to",
         ];

@@ -11,7 +11,8 @@ internal static class JournalSchema
 
     /// <summary>Whether a persistence id is that of a room or a conference, and not of the application's own actors.</summary>
     public static bool IsOfARoom(string id) =>
-        id.IndexOf('/', StringComparison.Ordinal) is > 0 and var end && id.AsSpan(0, end) is "room" or "private" or "direct" or "conference";
+        id.IndexOf('/', StringComparison.Ordinal) is > 0 and var end
+        && id.AsSpan(0, end) is "room" or "private" or "direct" or "conference";
 
     /// <summary>Statements that make what is missing and leave what is there. Run them in order, under a lock that no other node holds: even "if not exists" fails where two do it at once.</summary>
     /// <remarks>The unique key on a journal's numbers is what lets only one of two owners go on.</remarks>
@@ -22,36 +23,36 @@ internal static class JournalSchema
         return
         [
             $"""
-             CREATE TABLE IF NOT EXISTS {store.Table(Journal)} (
-               ordering {ordering},
-               persistence_id {text} NOT NULL,
-               sequence_number {number} NOT NULL,
-               deleted {flag} NOT NULL,
-               created {number} NOT NULL,
-               identifier {number},
-               manifest {text},
-               message {bytes} NOT NULL,
-               UNIQUE (persistence_id, sequence_number))
-             """,
+                CREATE TABLE IF NOT EXISTS {store.Table(Journal)} (
+                  ordering {ordering},
+                  persistence_id {text} NOT NULL,
+                  sequence_number {number} NOT NULL,
+                  deleted {flag} NOT NULL,
+                  created {number} NOT NULL,
+                  identifier {number},
+                  manifest {text},
+                  message {bytes} NOT NULL,
+                  UNIQUE (persistence_id, sequence_number))
+                """,
             $"""
-             CREATE TABLE IF NOT EXISTS {store.Table(Tags)} (
-               ordering_id {number} NOT NULL,
-               tag {text} NOT NULL,
-               persistence_id {text} NOT NULL,
-               sequence_nr {number} NOT NULL,
-               PRIMARY KEY (tag, ordering_id))
-             """,
+                CREATE TABLE IF NOT EXISTS {store.Table(Tags)} (
+                  ordering_id {number} NOT NULL,
+                  tag {text} NOT NULL,
+                  persistence_id {text} NOT NULL,
+                  sequence_nr {number} NOT NULL,
+                  PRIMARY KEY (tag, ordering_id))
+                """,
             $"CREATE INDEX IF NOT EXISTS {Tags}_entity ON {store.Table(Tags)} (persistence_id, sequence_nr)",
             $"""
-             CREATE TABLE IF NOT EXISTS {store.Table(Snapshots)} (
-               persistence_id {text} NOT NULL,
-               sequence_number {number} NOT NULL,
-               created {number} NOT NULL,
-               serializer_id {number},
-               manifest {text},
-               snapshot {bytes} NOT NULL,
-               PRIMARY KEY (persistence_id, sequence_number))
-             """,
+                CREATE TABLE IF NOT EXISTS {store.Table(Snapshots)} (
+                  persistence_id {text} NOT NULL,
+                  sequence_number {number} NOT NULL,
+                  created {number} NOT NULL,
+                  serializer_id {number},
+                  manifest {text},
+                  snapshot {bytes} NOT NULL,
+                  PRIMARY KEY (persistence_id, sequence_number))
+                """,
         ];
     }
 }

@@ -16,40 +16,54 @@ internal sealed class JournalSequence(StoreAddress store)
     public string Guard => $"CAST(CASE WHEN ordering <= {Highest} THEN '{Marker}' END AS integer)";
 
     /// <summary>What an operator must do where a node cannot.</summary>
-    public string Fix => $"Run as its owner: SELECT setval(pg_get_serial_sequence('{_journal}', 'ordering'), max(ordering)) FROM {_journal}";
+    public string Fix =>
+        $"Run as its owner: SELECT setval(pg_get_serial_sequence('{_journal}', 'ordering'), max(ordering)) FROM {_journal}";
 
     private string Highest => $"(SELECT max(ordering) FROM {_journal})";
 
     public static bool IsOfTheGuard(PostgresException error) =>
-        error.SqlState == PostgresErrorCodes.InvalidTextRepresentation && error.MessageText.Contains(Marker, StringComparison.Ordinal);
+        error.SqlState == PostgresErrorCodes.InvalidTextRepresentation
+        && error.MessageText.Contains(Marker, StringComparison.Ordinal);
 
     /// <summary>Only reads. Null if the role may not read the sequence.</summary>
     public async Task<bool?> IsBehindAsync(StoreSession db)
     {
         var found = await db.ReadAsync(
-            row => (Name: row.GetString(0), IsReadable: row.GetBoolean(1)),
-            "SELECT name, has_sequence_privilege(name, 'SELECT') FROM pg_get_serial_sequence(@journal, 'ordering') name WHERE name IS NOT NULL",
-            ("journal", _journal)).ConfigureAwait(false);
-        if (found is not [var sequence]) return false;
-        if (!sequence.IsReadable) return null;
-        return await db.AskAsync($"SELECT last_value + CAST(is_called AS integer) <= {Highest} FROM {sequence.Name}").ConfigureAwait(false) is true;
+                row => (Name: row.GetString(0), IsReadable: row.GetBoolean(1)),
+                "SELECT name, has_sequence_privilege(name, 'SELECT') FROM pg_get_serial_sequence(@journal, 'ordering') name WHERE name IS NOT NULL",
+                ("journal", _journal)
+            )
+            .ConfigureAwait(false);
+        if (found is not [var sequence])
+            return false;
+        if (!sequence.IsReadable)
+            return null;
+        return await db.AskAsync($"SELECT last_value + CAST(is_called AS integer) <= {Highest} FROM {sequence.Name}")
+            .ConfigureAwait(false)
+            is true;
     }
 
     /// <summary>Raises the sequence to the highest position if it is behind. It takes no lock: <see cref="Guard"/> catches a race.</summary>
     /// <exception cref="NpgsqlException">It is behind, and the role may not change it.</exception>
     public async Task CatchUpAsync(StoreSession db)
     {
-        if (!(await IsBehindAsync(db).ConfigureAwait(false) ?? await IsBehindByTrialAsync(db).ConfigureAwait(false))) return;
+        if (!(await IsBehindAsync(db).ConfigureAwait(false) ?? await IsBehindByTrialAsync(db).ConfigureAwait(false)))
+            return;
         try
         {
             var raised = await db.AskAsync(
-                $"SELECT setval(name, {Highest}) FROM pg_get_serial_sequence(@journal, 'ordering') name WHERE nextval(name) <= {Highest}",
-                ("journal", _journal)).ConfigureAwait(false);
-            if (raised is long position) store.Health.SequenceRaised(position);
+                    $"SELECT setval(name, {Highest}) FROM pg_get_serial_sequence(@journal, 'ordering') name WHERE nextval(name) <= {Highest}",
+                    ("journal", _journal)
+                )
+                .ConfigureAwait(false);
+            if (raised is long position)
+                store.Health.SequenceRaised(position);
         }
         catch (PostgresException denied) when (denied.SqlState == PostgresErrorCodes.InsufficientPrivilege)
         {
-            throw new NpgsqlException($"The journal's sequence is behind its rows, and this role may not raise it. {Fix}");
+            throw new NpgsqlException(
+                $"The journal's sequence is behind its rows, and this role may not raise it. {Fix}"
+            );
         }
     }
 
@@ -58,12 +72,15 @@ internal sealed class JournalSequence(StoreAddress store)
     {
         await using var transaction = await db.BeginAsync().ConfigureAwait(false);
         return await db.AskAsync(
-            $"""
-            WITH trial AS (
-                INSERT INTO {_journal}(persistence_id, sequence_number, created, message, deleted) VALUES(@id, 1, 0, '', TRUE)
-                ON CONFLICT DO NOTHING RETURNING ordering)
-            SELECT coalesce((SELECT ordering FROM trial), 0) <= {Highest}
-            """,
-            ("id", $"room/\u0001trial {Guid.NewGuid():n}")).ConfigureAwait(false) is true;
+                $"""
+                WITH trial AS (
+                    INSERT INTO {_journal}(persistence_id, sequence_number, created, message, deleted) VALUES(@id, 1, 0, '', TRUE)
+                    ON CONFLICT DO NOTHING RETURNING ordering)
+                SELECT coalesce((SELECT ordering FROM trial), 0) <= {Highest}
+                """,
+                ("id", $"room/\u0001trial {Guid.NewGuid():n}")
+            )
+            .ConfigureAwait(false)
+            is true;
     }
 }

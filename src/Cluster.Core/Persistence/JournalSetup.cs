@@ -16,15 +16,21 @@ internal static class JournalSetup
     public const string Snapshots = "akka.persistence.snapshot-store.actorcluster";
 
     /// <summary>Makes ours the default plugins. It stands behind the application's settings.</summary>
-    private const string AsDefaults = $"akka.persistence {{ journal.plugin = \"{Journal}\", snapshot-store.plugin = \"{Snapshots}\" }}";
+    private const string AsDefaults =
+        $"akka.persistence {{ journal.plugin = \"{Journal}\", snapshot-store.plugin = \"{Snapshots}\" }}";
 
     /// <summary>Adds both plugins to a system. The tables must exist: <see cref="JournalSchema"/>.</summary>
-    public static AkkaConfigurationBuilder WithClusterJournal(this AkkaConfigurationBuilder akka, JournalStore journal, bool asDefaults)
+    public static AkkaConfigurationBuilder WithClusterJournal(
+        this AkkaConfigurationBuilder akka,
+        JournalStore journal,
+        bool asDefaults
+    )
     {
         var store = journal.Address;
         akka.AddHocon(asDefaults ? Config(store) : Plugins(store), HoconAddMode.Append).AddSetup(journal);
         var options = akka.Setups.OfType<MultiDataOptionsSetup>().FirstOrDefault();
-        if (options is null) akka.AddSetup(options = new MultiDataOptionsSetup());
+        if (options is null)
+            akka.AddSetup(options = new MultiDataOptionsSetup());
         AddTo(options, store);
         return akka;
     }
@@ -38,7 +44,8 @@ internal static class JournalSetup
     }
 
     /// <summary>Its settings, to stand behind the program's.</summary>
-    public static Config Config(StoreAddress store) => ConfigurationFactory.ParseString(AsDefaults).WithFallback(Plugins(store));
+    public static Config Config(StoreAddress store) =>
+        ConfigurationFactory.ParseString(AsDefaults).WithFallback(Plugins(store));
 
     private static Config Plugins(StoreAddress store)
     {
@@ -98,7 +105,8 @@ internal static class JournalSetup
                 }
               }
             }
-            """);
+            """
+        );
     }
 
     private static void AddTo(MultiDataOptionsSetup setup, StoreAddress store)

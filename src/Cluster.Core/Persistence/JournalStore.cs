@@ -24,15 +24,20 @@ internal sealed class JournalStore : Setup
     public IStoreWriter Writer => _writer.Value;
 
     /// <summary>Ends when it is committed.</summary>
-    public Task WriteAsync(StoreWork work) => Address.Reach() is { IsCompletedSuccessfully: false } reached ? WriteLaterAsync(reached, work) : Writer.WriteAsync(work);
+    public Task WriteAsync(StoreWork work) =>
+        Address.Reach() is { IsCompletedSuccessfully: false } reached
+            ? WriteLaterAsync(reached, work)
+            : Writer.WriteAsync(work);
 
     /// <summary>The one of a system that <see cref="JournalSetup"/> has set up.</summary>
-    public static JournalStore Of(ActorSystem system) => system.Settings.Setup.Get<JournalStore>().Value.EndingWith(system);
+    public static JournalStore Of(ActorSystem system) =>
+        system.Settings.Setup.Get<JournalStore>().Value.EndingWith(system);
 
     /// <summary>Has the writer and the connections closed when the actor system ends.</summary>
     public JournalStore EndingWith(ActorSystem system)
     {
-        if (_writer.IsValueCreated) return this;
+        if (_writer.IsValueCreated)
+            return this;
         system.RegisterOnTermination(Writer.Dispose);
         system.RegisterOnTermination(Address.Postgres.Dispose);
         return this;

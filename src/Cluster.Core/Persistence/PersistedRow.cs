@@ -7,4 +7,11 @@ namespace ActorCluster.Persistence;
 /// <param name="Manifest">For the serializer.</param>
 /// <param name="Bytes">The serialized value.</param>
 /// <param name="IsDeleted">A deleted event that stays to keep its sequence number in use.</param>
-internal readonly record struct PersistedRow(long Seq, long Created, int? Serializer, string Manifest, byte[] Bytes, bool IsDeleted);
+internal readonly record struct PersistedRow(
+    long Seq,
+    long Created,
+    int? Serializer,
+    string Manifest,
+    byte[] Bytes,
+    bool IsDeleted
+);

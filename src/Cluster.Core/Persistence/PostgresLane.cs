@@ -15,9 +15,14 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     private static readonly NpgsqlDbType[] s_types =
     [
-        NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bigint, NpgsqlDbType.Bigint,
-        NpgsqlDbType.Array | NpgsqlDbType.Integer, NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bytea,
-        NpgsqlDbType.Array | NpgsqlDbType.Text, NpgsqlDbType.Array | NpgsqlDbType.Bigint,
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bigint,
+        NpgsqlDbType.Bigint,
+        NpgsqlDbType.Array | NpgsqlDbType.Integer,
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bytea,
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bigint,
     ];
 
     private readonly StoreAddress _store;
@@ -61,7 +66,8 @@ internal sealed class PostgresLane : IAsyncDisposable
             {
                 return await TryInsertAsync(await SessionAsync().ConfigureAwait(false), writes).ConfigureAwait(false);
             }
-            catch (PostgresException error) when (attempt < AttemptsMax && (JournalSequence.IsOfTheGuard(error) || IsDuplicateInJournal(error)))
+            catch (PostgresException error)
+                when (attempt < AttemptsMax && (JournalSequence.IsOfTheGuard(error) || IsDuplicateInJournal(error)))
             {
                 await DisposeAsync().ConfigureAwait(false); // The position was not free. The next session raises the sequence.
             }
@@ -81,7 +87,8 @@ internal sealed class PostgresLane : IAsyncDisposable
             var db = await SessionAsync().ConfigureAwait(false);
             await using var transaction = statements.Count > 1 ? await db.BeginAsync().ConfigureAwait(false) : null;
             await db.RunAllAsync(statements).ConfigureAwait(false);
-            if (transaction is not null) await transaction.CommitAsync().ConfigureAwait(false);
+            if (transaction is not null)
+                await transaction.CommitAsync().ConfigureAwait(false);
         }
         catch (Exception)
         {
@@ -92,17 +99,25 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_db is not null) await _db.DisposeAsync().ConfigureAwait(false);
+        if (_db is not null)
+            await _db.DisposeAsync().ConfigureAwait(false);
         _db = null;
         _prepared = null;
     }
 
     private async ValueTask<StoreSession> SessionAsync()
     {
-        if (_db is not null && !(_db.IsUsable && (Stopwatch.GetElapsedTime(_usedAt) < DoubtfulAfter || await AnswersAsync(_db).ConfigureAwait(false))))
+        if (
+            _db is not null
+            && !(
+                _db.IsUsable
+                && (Stopwatch.GetElapsedTime(_usedAt) < DoubtfulAfter || await AnswersAsync(_db).ConfigureAwait(false))
+            )
+        )
             await DisposeAsync().ConfigureAwait(false);
         _usedAt = Stopwatch.GetTimestamp();
-        if (_db is not null) return _db;
+        if (_db is not null)
+            return _db;
         _db = await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
         await _sequence.CatchUpAsync(_db).ConfigureAwait(false);
         return _db;
@@ -115,9 +130,11 @@ internal sealed class PostgresLane : IAsyncDisposable
     {
         try
         {
-            if (writes.TrueForAll(w => w.Beside.Count == 0)) return await InsertAsync(db, writes).ConfigureAwait(false);
+            if (writes.TrueForAll(w => w.Beside.Count == 0))
+                return await InsertAsync(db, writes).ConfigureAwait(false);
             await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-            if (!await InsertAsync(db, writes).ConfigureAwait(false)) return false;
+            if (!await InsertAsync(db, writes).ConfigureAwait(false))
+                return false;
             await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
             await transaction.CommitAsync().ConfigureAwait(false);
             return true;
@@ -126,9 +143,13 @@ internal sealed class PostgresLane : IAsyncDisposable
         {
             // Only the key on id and sequence number shows another owner. It may have been recreated under any name.
             var key = await db.AskAsync(
-                "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
-                ("schema", _store.Schema), ("key", duplicate.ConstraintName)).ConfigureAwait(false);
-            if (key is string definition && definition.Contains("sequence_number", StringComparison.Ordinal)) return false;
+                    "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
+                    ("schema", _store.Schema),
+                    ("key", duplicate.ConstraintName)
+                )
+                .ConfigureAwait(false);
+            if (key is string definition && definition.Contains("sequence_number", StringComparison.Ordinal))
+                return false;
             throw;
         }
     }
@@ -142,15 +163,23 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)
     {
-        var command = _prepared ??= await db.AwaitAsync(() => PrepareAsync((NpgsqlConnection)db.Connection)).ConfigureAwait(false);
+        var command = _prepared ??= await db.AwaitAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
+            .ConfigureAwait(false);
         var rows = writes.Sum(w => w.Entries.Count);
         Fill(command, writes, rows);
-        var tags = writes.SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag)))).ToList();
-        if (tags.Count == 0) return await db.AwaitAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
+        var tags = writes
+            .SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag))))
+            .ToList();
+        if (tags.Count == 0)
+            return await db.AwaitAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
 
         var tagged = new NpgsqlCommand(_insertTagged, command.Connection);
-        foreach (NpgsqlParameter parameter in command.Parameters) tagged.Parameters.Add(parameter.Clone());
-        foreach (var values in (object[])[tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)])
+        foreach (NpgsqlParameter parameter in command.Parameters)
+            tagged.Parameters.Add(parameter.Clone());
+        foreach (
+            var values in (object[])
+                [tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)]
+        )
             tagged.Parameters.Add(new NpgsqlParameter { Value = values });
         return (long)(await db.AwaitAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
     }
@@ -158,7 +187,8 @@ internal sealed class PostgresLane : IAsyncDisposable
     private async Task<NpgsqlCommand> PrepareAsync(NpgsqlConnection connection)
     {
         var command = new NpgsqlCommand(_insert, connection);
-        foreach (var type in s_types) command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
+        foreach (var type in s_types)
+            command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
         await command.PrepareAsync().ConfigureAwait(false);
         return command;
     }
@@ -186,9 +216,16 @@ internal sealed class PostgresLane : IAsyncDisposable
         var following = writes.FindAll(w => w.Follows > 0);
         object[] values =
         [
-            ids, seqs, DateTime.UtcNow.Ticks, serializers, manifests, messages,
-            following.Select(w => w.Id).ToArray(), following.Select(w => w.Follows).ToArray(),
+            ids,
+            seqs,
+            DateTime.UtcNow.Ticks,
+            serializers,
+            manifests,
+            messages,
+            following.Select(w => w.Id).ToArray(),
+            following.Select(w => w.Follows).ToArray(),
         ];
-        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i];
+        for (var i = 0; i < values.Length; i++)
+            command.Parameters[i].Value = values[i];
     }
 }

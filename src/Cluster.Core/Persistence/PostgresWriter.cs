@@ -14,7 +14,8 @@ internal sealed class PostgresWriter : IStoreWriter
     /// <param name="lanes">Connections. With two, one fills the next commit while the other waits for the disk.</param>
     public PostgresWriter(StoreAddress store, int lanes = DefaultLanes)
     {
-        for (var i = 0; i < lanes; i++) _ = Task.Run(() => LoopAsync(store));
+        for (var i = 0; i < lanes; i++)
+            _ = Task.Run(() => LoopAsync(store));
     }
 
     public Task WriteAsync(StoreWork work)
@@ -31,10 +32,13 @@ internal sealed class PostgresWriter : IStoreWriter
         while (true)
         {
             await _queue.WaitAsync().ConfigureAwait(false);
-            if (_queue.Take() is not { } writes) break;
+            if (_queue.Take() is not { } writes)
+                break;
             store.Health.CommitBegins();
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count == 0)]).ConfigureAwait(false);
-            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count > 0)]).ConfigureAwait(false);
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count == 0)])
+                .ConfigureAwait(false);
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count > 0)])
+                .ConfigureAwait(false);
             StoreQueue.Tell([.. writes.OfType<EventsWork>()]); // Nobody's message waits for what is only noted, such as who has read how far.
             List<StatementWork> notes = [.. writes.OfType<StatementWork>()];
             await RunAsync(lane, notes).ConfigureAwait(false);
@@ -47,18 +51,22 @@ internal sealed class PostgresWriter : IStoreWriter
 
     private static async Task WriteAsync(PostgresLane lane, List<EventsWork> writes)
     {
-        if (writes.Count == 0) return;
+        if (writes.Count == 0)
+            return;
         try
         {
-            if (await lane.TryInsertAsync(writes).ConfigureAwait(false)) return;
+            if (await lane.TryInsertAsync(writes).ConfigureAwait(false))
+                return;
         }
-        catch (PostgresException data) when (writes.Count > 1 && data.SqlState is ['2', '2' or '3', ..] or ['5', '4', ..])
+        catch (PostgresException data)
+            when (writes.Count > 1 && data.SqlState is ['2', '2' or '3', ..] or ['5', '4', ..])
         {
             // A value that the database does not take: whose it is, the halves tell.
         }
         catch (Exception cause)
         {
-            foreach (var write in writes) write.Failure = cause;
+            foreach (var write in writes)
+                write.Failure = cause;
             return;
         }
 
@@ -77,18 +85,21 @@ internal sealed class PostgresWriter : IStoreWriter
     /// <summary>All in one commit; if the server refuses one of them, each by itself.</summary>
     private static async Task RunAsync(PostgresLane lane, List<StatementWork> works)
     {
-        if (works.Count == 0) return;
+        if (works.Count == 0)
+            return;
         try
         {
             await lane.RunAsync([.. works.SelectMany(work => work.Statements)]).ConfigureAwait(false);
         }
         catch (PostgresException) when (works.Count > 1)
         {
-            foreach (var work in works) await RunAsync(lane, [work]).ConfigureAwait(false);
+            foreach (var work in works)
+                await RunAsync(lane, [work]).ConfigureAwait(false);
         }
         catch (Exception cause)
         {
-            foreach (var work in works) work.Failure = cause;
+            foreach (var work in works)
+                work.Failure = cause;
         }
     }
 }

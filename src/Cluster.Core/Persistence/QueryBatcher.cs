@@ -10,7 +10,10 @@ namespace ActorCluster.Persistence;
 /// <remarks>Each recovering actor has one lookup under way, which bounds the queue.</remarks>
 /// <param name="query">Returns one result for each key, in their order.</param>
 /// <param name="rowsOf">How many rows a key can select; null for one.</param>
-internal sealed class QueryBatcher<T>(Func<IReadOnlyList<QueryKey>, Task<T[]>> query, Func<QueryKey, long>? rowsOf = null)
+internal sealed class QueryBatcher<T>(
+    Func<IReadOnlyList<QueryKey>, Task<T[]>> query,
+    Func<QueryKey, long>? rowsOf = null
+)
 {
     public const int KeysMax = 256;
 
@@ -33,7 +36,8 @@ internal sealed class QueryBatcher<T>(Func<IReadOnlyList<QueryKey>, Task<T[]>> q
             DropCancelled(); // While the database hangs, callers time out and ask again.
             _waiting.Enqueue(lookup);
             // A second query starts only for a full batch.
-            if (_running == QueriesMax || (_running > 0 && _waiting.Count < KeysMax)) return lookup.Task;
+            if (_running == QueriesMax || (_running > 0 && _waiting.Count < KeysMax))
+                return lookup.Task;
             _running++;
         }
 
@@ -49,16 +53,20 @@ internal sealed class QueryBatcher<T>(Func<IReadOnlyList<QueryKey>, Task<T[]>> q
         || !StoreErrors.IsOfTheStore(cause);
 
     /// <summary>The callers continue on another thread, so that the next query does not wait for their deserializers.</summary>
-    private static void Complete(List<Lookup> batch, Action<Lookup, int> complete) => ThreadPool.UnsafeQueueUserWorkItem(
-        _ =>
-        {
-            for (var i = 0; i < batch.Count; i++) complete(batch[i], i);
-        },
-        null);
+    private static void Complete(List<Lookup> batch, Action<Lookup, int> complete) =>
+        ThreadPool.UnsafeQueueUserWorkItem(
+            _ =>
+            {
+                for (var i = 0; i < batch.Count; i++)
+                    complete(batch[i], i);
+            },
+            null
+        );
 
     private async Task RunAsync()
     {
-        while (Take() is { } batch) await QueryAsync(batch).ConfigureAwait(false);
+        while (Take() is { } batch)
+            await QueryAsync(batch).ConfigureAwait(false);
     }
 
     private List<Lookup>? Take()
@@ -66,15 +74,17 @@ internal sealed class QueryBatcher<T>(Func<IReadOnlyList<QueryKey>, Task<T[]>> q
         lock (_lock)
         {
             var batch = new List<Lookup>(Math.Min(_waiting.Count, KeysMax));
-            for (var rows = 0L; batch.Count < KeysMax && rows < RowsMax;)
+            for (var rows = 0L; batch.Count < KeysMax && rows < RowsMax; )
             {
                 DropCancelled();
-                if (!_waiting.TryDequeue(out var lookup)) break;
+                if (!_waiting.TryDequeue(out var lookup))
+                    break;
                 batch.Add(lookup);
                 rows += rowsOf?.Invoke(lookup.Key) ?? 1;
             }
 
-            if (batch.Count > 0) return batch;
+            if (batch.Count > 0)
+                return batch;
             _running--;
             return null;
         }

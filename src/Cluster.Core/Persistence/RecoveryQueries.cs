@@ -25,8 +25,12 @@ internal sealed class RecoveryQueries
     }
 
     /// <summary>The one snapshot with the highest sequence number within both bounds; null if there is none.</summary>
-    public Task<List<PersistedRow>?> SnapshotAsync(string id, long seqMax, DateTime createdMax, CancellationToken cancel) =>
-        _snapshots.ReadAsync(new QueryKey(id, seqMax, createdMax.Ticks), cancel);
+    public Task<List<PersistedRow>?> SnapshotAsync(
+        string id,
+        long seqMax,
+        DateTime createdMax,
+        CancellationToken cancel
+    ) => _snapshots.ReadAsync(new QueryKey(id, seqMax, createdMax.Ticks), cancel);
 
     /// <summary>The highest sequence number, also of a deleted event; 0 if there is none above <paramref name="after"/>.</summary>
     public Task<long> HighestAsync(string id, long after, CancellationToken cancel) =>
@@ -66,12 +70,12 @@ internal sealed class RecoveryQueries
 
     private static string HighestSql(StoreAddress store) =>
         $"""
-        SELECT k.slot, (
-            SELECT sequence_number FROM {store.Table(JournalSchema.Journal)}
-            WHERE persistence_id = k.id AND sequence_number > k.number1
-            ORDER BY sequence_number DESC LIMIT 1)
-        FROM {store.Sql.KeyRows} k
-        """;
+            SELECT k.slot, (
+                SELECT sequence_number FROM {store.Table(JournalSchema.Journal)}
+                WHERE persistence_id = k.id AND sequence_number > k.number1
+                ORDER BY sequence_number DESC LIMIT 1)
+            FROM {store.Sql.KeyRows} k
+            """;
 
     private static string EventsSql(StoreAddress store)
     {
@@ -100,22 +104,29 @@ internal sealed class RecoveryQueries
     private static async Task<List<PersistedRow>?[]> RowsAsync(DbDataReader reader, int keys)
     {
         var rows = new List<PersistedRow>?[keys];
-        while (await reader.ReadAsync().ConfigureAwait(false)) (rows[reader.GetInt64(0)] ??= []).Add(RowOf(reader));
-        foreach (var ofKey in rows) ofKey?.Sort(static (a, b) => a.Seq.CompareTo(b.Seq));
+        while (await reader.ReadAsync().ConfigureAwait(false))
+            (rows[reader.GetInt64(0)] ??= []).Add(RowOf(reader));
+        foreach (var ofKey in rows)
+            ofKey?.Sort(static (a, b) => a.Seq.CompareTo(b.Seq));
         return rows;
     }
 
-    private static PersistedRow RowOf(DbDataReader reader) => new(
-        Seq: reader.GetInt64(1),
-        Created: reader.GetInt64(2),
-        Serializer: reader.IsDBNull(3) ? null : (int)reader.GetInt64(3),
-        Manifest: reader.IsDBNull(4) ? "" : reader.GetString(4),
-        Bytes: reader.GetFieldValue<byte[]>(5),
-        IsDeleted: reader.GetBoolean(6));
+    private static PersistedRow RowOf(DbDataReader reader) =>
+        new(
+            Seq: reader.GetInt64(1),
+            Created: reader.GetInt64(2),
+            Serializer: reader.IsDBNull(3) ? null : (int)reader.GetInt64(3),
+            Manifest: reader.IsDBNull(4) ? "" : reader.GetString(4),
+            Bytes: reader.GetFieldValue<byte[]>(5),
+            IsDeleted: reader.GetBoolean(6)
+        );
 
-    private Func<IReadOnlyList<QueryKey>, Task<T[]>> Query<T>(string sql, Func<DbDataReader, int, Task<T[]>> read) => async keys =>
-    {
-        await _journal.TablesReady.ConfigureAwait(false);
-        return await _reader.RunAsync(LookupOf(_journal.Address, sql, keys), reader => read(reader, keys.Count)).ConfigureAwait(false);
-    };
+    private Func<IReadOnlyList<QueryKey>, Task<T[]>> Query<T>(string sql, Func<DbDataReader, int, Task<T[]>> read) =>
+        async keys =>
+        {
+            await _journal.TablesReady.ConfigureAwait(false);
+            return await _reader
+                .RunAsync(LookupOf(_journal.Address, sql, keys), reader => read(reader, keys.Count))
+                .ConfigureAwait(false);
+        };
 }

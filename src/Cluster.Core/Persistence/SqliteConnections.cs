@@ -13,9 +13,17 @@ internal sealed class SqliteConnections : ConnectionInterceptor
     public override void ConnectionOpened(ConnectionEventData eventData, DbConnection connection) => Set(connection);
 
     /// <summary>The driver's calls are synchronous: without this they would hold up the journal's actor, and all who write.</summary>
-    public override async Task ConnectionOpeningAsync(ConnectionEventData eventData, DbConnection connection, CancellationToken cancellationToken) => await Task.Yield();
+    public override async Task ConnectionOpeningAsync(
+        ConnectionEventData eventData,
+        DbConnection connection,
+        CancellationToken cancellationToken
+    ) => await Task.Yield();
 
-    public override Task ConnectionOpenedAsync(ConnectionEventData eventData, DbConnection connection, CancellationToken cancellationToken)
+    public override Task ConnectionOpenedAsync(
+        ConnectionEventData eventData,
+        DbConnection connection,
+        CancellationToken cancellationToken
+    )
     {
         Set(connection);
         return Task.CompletedTask;

@@ -18,7 +18,8 @@ internal sealed class StoreQueue
             if (!_isClosed)
             {
                 _writes.Enqueue(write);
-                if (_writes.Count == 1) _some.Release();
+                if (_writes.Count == 1)
+                    _some.Release();
                 return;
             }
         }
@@ -38,14 +39,18 @@ internal sealed class StoreQueue
         var taken = new List<StoreWork>();
         lock (_lock)
         {
-            if (_isClosed) return null;
-            for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows) taken.Add(write);
-            if (_writes.Count > 0) _some.Release();
+            if (_isClosed)
+                return null;
+            for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows)
+                taken.Add(write);
+            if (_writes.Count > 0)
+                _some.Release();
         }
         if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } late)
         {
             taken.RemoveAll(late.Contains);
-            foreach (var write in late) write.Failure = new OperationCanceledException("The caller has stopped waiting for the write.");
+            foreach (var write in late)
+                write.Failure = new OperationCanceledException("The caller has stopped waiting for the write.");
             Tell(late); // The next life of the same actor waits for its end.
         }
         return taken;
@@ -62,20 +67,24 @@ internal sealed class StoreQueue
             _writes.Clear();
             _some.Release();
         }
-        foreach (var write in left) write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
+        foreach (var write in left)
+            write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
         Tell(left);
     }
 
     /// <summary>Tells all who wait for these, on one thread that is not the writer's.</summary>
     public static void Tell(List<StoreWork> done)
     {
-        if (done.Count == 0) return;
+        if (done.Count == 0)
+            return;
         ThreadPool.UnsafeQueueUserWorkItem(
             static writes =>
             {
-                foreach (var write in writes) write.Tell();
+                foreach (var write in writes)
+                    write.Tell();
             },
             done,
-            preferLocal: false);
+            preferLocal: false
+        );
     }
 }

@@ -29,8 +29,10 @@ internal abstract class StoreWork(CancellationToken cancel)
     /// <summary>Ends <see cref="Done"/>, and runs what waits for it.</summary>
     public void Tell()
     {
-        if (Failure is null) _done.TrySetResult();
-        else _done.TrySetException(Failure);
+        if (Failure is null)
+            _done.TrySetResult();
+        else
+            _done.TrySetException(Failure);
     }
 }
 
@@ -40,7 +42,13 @@ internal abstract class StoreWork(CancellationToken cancel)
 /// <param name="Manifest">Under which name.</param>
 /// <param name="Message">Its bytes.</param>
 /// <param name="Tags">By which it is found; null for none.</param>
-internal readonly record struct JournalEntry(long Seq, int Serializer, string Manifest, byte[] Message, IReadOnlyCollection<string>? Tags = null);
+internal readonly record struct JournalEntry(
+    long Seq,
+    int Serializer,
+    string Manifest,
+    byte[] Message,
+    IReadOnlyCollection<string>? Tags = null
+);
 
 /// <summary>Events of one persistent actor, to be written together or not at all.</summary>
 /// <param name="id">The actor's persistence id.</param>
@@ -48,7 +56,13 @@ internal readonly record struct JournalEntry(long Seq, int Serializer, string Ma
 /// <param name="followsOn">They are refused where the journal lacks the event before them: it may have lost what it had acknowledged.</param>
 /// <param name="cancel">As above.</param>
 /// <param name="beside">What changes with them.</param>
-internal sealed class EventsWork(string id, IReadOnlyList<JournalEntry> entries, bool followsOn, CancellationToken cancel, IReadOnlyList<StoreStatement>? beside = null) : StoreWork(cancel)
+internal sealed class EventsWork(
+    string id,
+    IReadOnlyList<JournalEntry> entries,
+    bool followsOn,
+    CancellationToken cancel,
+    IReadOnlyList<StoreStatement>? beside = null
+) : StoreWork(cancel)
 {
     public string Id { get; } = id;
 
@@ -64,7 +78,9 @@ internal sealed class EventsWork(string id, IReadOnlyList<JournalEntry> entries,
 
     /// <summary>Another owner has written in its place.</summary>
     public void Conflicts() =>
-        Failure = new JournalConflictException($"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor is running elsewhere, or its journal has lost events.");
+        Failure = new JournalConflictException(
+            $"{Id}: event {Entries[0].Seq} is not the next one of the journal; the actor is running elsewhere, or its journal has lost events."
+        );
 }
 
 /// <summary>Statements that are committed together or not at all.</summary>
@@ -81,14 +97,10 @@ internal sealed class StatementWork : StoreWork
     }
 
     public StatementWork(StoreStatement statement, CancellationToken cancel)
-        : this([statement], cancel)
-    {
-    }
+        : this([statement], cancel) { }
 
     public StatementWork(string sql, (string Name, object Value)[] values, CancellationToken cancel)
-        : this([new StoreStatement(sql, values)], cancel)
-    {
-    }
+        : this([new StoreStatement(sql, values)], cancel) { }
 
     /// <summary>How many rows it is expected to change.</summary>
     public int Weight { get; init; } = 1;

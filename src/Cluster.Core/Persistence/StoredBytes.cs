@@ -10,9 +10,12 @@ internal static class StoredBytes
     {
         var serializer = system.Serialization.FindSerializerForType(value.GetType());
         // Other values may hold actor references, which are written with their full address.
-        var bytes = value is IWire
-            ? serializer.ToBinary(value)
-            : Serialization.WithTransport(system, (serializer, value), static state => state.serializer.ToBinary(state.value));
+        var bytes =
+            value is IWire
+                ? serializer.ToBinary(value)
+                : Serialization.WithTransport(system, (serializer, value), static state =>
+                    state.serializer.ToBinary(state.value)
+                );
         return (serializer.Identifier, Serialization.ManifestFor(serializer, value), bytes);
     }
 
@@ -22,8 +25,10 @@ internal static class StoredBytes
     /// <param name="defaultSerializer">The plugin's setting <c>serializer</c>, for a row that names none.</param>
     public static object Read(in PersistedRow row, ExtendedActorSystem system, string? defaultSerializer)
     {
-        if (row.Serializer == WireSerializer.Number) return ReadOurs(row, system);
-        if (row.Serializer is { } id) return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);
+        if (row.Serializer == WireSerializer.Number)
+            return ReadOurs(row, system);
+        if (row.Serializer is { } id)
+            return system.Serialization.Deserialize(row.Bytes, id, row.Manifest);
         var type = Type.GetType(row.Manifest, throwOnError: true);
         var serializer = system.Serialization.FindSerializerForType(type, defaultSerializer);
         return system.Serialization.Deserialize(row.Bytes, serializer.Identifier, type);

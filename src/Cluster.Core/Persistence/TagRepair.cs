@@ -14,11 +14,14 @@ internal static class TagRepair
         // In two steps, since a right number may be the key of a row that is still wrong.
         yield return $"UPDATE {tags} SET ordering_id = -{own} WHERE ordering_id <> {own}";
         yield return $"UPDATE {tags} SET ordering_id = -ordering_id WHERE ordering_id < 0";
-        if (store.IsPostgres) yield break;
+        if (store.IsPostgres)
+            yield break;
 
         // Corrects what such a node writes during a rolling update.
         yield return $"""
-            CREATE TRIGGER IF NOT EXISTS {tags}_own_event BEFORE INSERT ON {tags} WHEN NEW.ordering_id <> {OrderingOf("NEW")}
+            CREATE TRIGGER IF NOT EXISTS {tags}_own_event BEFORE INSERT ON {tags} WHEN NEW.ordering_id <> {OrderingOf(
+                "NEW"
+            )}
             BEGIN
                 INSERT OR IGNORE INTO {tags} VALUES({OrderingOf("NEW")}, NEW.tag, NEW.persistence_id, NEW.sequence_nr);
                 SELECT RAISE(IGNORE);
@@ -26,7 +29,7 @@ internal static class TagRepair
             """;
 
         string OrderingOf(string tag) =>
-            $"(SELECT j.ordering FROM {store.Table(JournalSchema.Journal)} j " +
-            $"WHERE j.persistence_id = {tag}.persistence_id AND j.sequence_number = {tag}.sequence_nr)";
+            $"(SELECT j.ordering FROM {store.Table(JournalSchema.Journal)} j "
+            + $"WHERE j.persistence_id = {tag}.persistence_id AND j.sequence_number = {tag}.sequence_nr)";
     }
 }

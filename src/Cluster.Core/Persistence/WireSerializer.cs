@@ -18,7 +18,9 @@ internal sealed class WireSerializer : SerializerWithStringManifest
         : base(system)
     {
         _byType = types.ToFrozenDictionary(t => t.Type);
-        _byManifest = _byType.Values.SelectMany(t => t.Manifests.Select(m => (Manifest: m, Type: t))).ToFrozenDictionary(t => t.Manifest, t => t.Type, StringComparer.Ordinal);
+        _byManifest = _byType
+            .Values.SelectMany(t => t.Manifests.Select(m => (Manifest: m, Type: t)))
+            .ToFrozenDictionary(t => t.Manifest, t => t.Type, StringComparer.Ordinal);
     }
 
     /// <inheritdoc />
@@ -26,7 +28,9 @@ internal sealed class WireSerializer : SerializerWithStringManifest
 
     /// <summary>Binds it in a system that is made without Akka.Hosting.</summary>
     public static SerializationSetup Setup(params IReadOnlyList<WireType> types) =>
-        SerializationSetup.Create(system => [SerializerDetails.Create("actorcluster", new WireSerializer(system, types), [typeof(IWire)])]);
+        SerializationSetup.Create(system =>
+            [SerializerDetails.Create("actorcluster", new WireSerializer(system, types), [typeof(IWire)])]
+        );
 
     /// <inheritdoc />
     public override string Manifest(object o) => Find(o).ManifestOf(o);
@@ -35,9 +39,14 @@ internal sealed class WireSerializer : SerializerWithStringManifest
     public override byte[] ToBinary(object obj) => Find(obj).Write(obj);
 
     /// <inheritdoc />
-    public override object FromBinary(byte[] bytes, string manifest) => _byManifest.TryGetValue(manifest, out var type) ? type.Read(manifest, bytes) : new UnknownWire(manifest);
+    public override object FromBinary(byte[] bytes, string manifest) =>
+        _byManifest.TryGetValue(manifest, out var type) ? type.Read(manifest, bytes) : new UnknownWire(manifest);
 
-    private WireType Find(object value) => _byType.TryGetValue(value.GetType(), out var type)
-        ? type
-        : throw new ArgumentException($"{value.GetType().Name} is marked as {nameof(IWire)}, but no {nameof(WireType)} says how to write it.", nameof(value));
+    private WireType Find(object value) =>
+        _byType.TryGetValue(value.GetType(), out var type)
+            ? type
+            : throw new ArgumentException(
+                $"{value.GetType().Name} is marked as {nameof(IWire)}, but no {nameof(WireType)} says how to write it.",
+                nameof(value)
+            );
 }

@@ -28,7 +28,8 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
         _entries.EnsureCapacity(entriesBefore + events.Count);
         try
         {
-            for (var i = 0; i < events.Count; i++) Add(events[i]);
+            for (var i = 0; i < events.Count; i++)
+                Add(events[i]);
             _rejections?.Add(null);
         }
         catch (Exception cause)
@@ -45,7 +46,8 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
     /// <summary>Null if all writes were rejected.</summary>
     public EventsWork? ToWork(CancellationToken cancel)
     {
-        if (_entries.Count == 0) return null;
+        if (_entries.Count == 0)
+            return null;
         var first = Untagged(_first!).Payload;
         return new EventsWork(_first!.PersistenceId, _entries, first is IFollowsOn, cancel, _beside)
         {
@@ -61,6 +63,7 @@ internal sealed class WriteBatch(ExtendedActorSystem system)
         var (payload, tags) = Untagged(message);
         var (serializer, manifest, bytes) = StoredBytes.Of(payload, system);
         _entries.Add(new JournalEntry(message.SequenceNr, serializer, manifest, bytes, tags));
-        if (payload is IWritesBeside { Beside: { Count: > 0 } beside }) (_beside ??= []).AddRange(beside);
+        if (payload is IWritesBeside { Beside: { Count: > 0 } beside })
+            (_beside ??= []).AddRange(beside);
     }
 }

@@ -19,15 +19,22 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
         var health = journal.Address.Health;
         for (; ; await Task.Delay(Beat.Until(LookEvery), stop).ConfigureAwait(false))
         {
-            if (health.TakeRaisedSequence() is > 0 and var position) log.SequenceRaised(position);
-            if (!health.TakeSuspicion()) continue;
+            if (health.TakeRaisedSequence() is > 0 and var position)
+                log.SequenceRaised(position);
+            if (!health.TakeSuspicion())
+                continue;
             var before = health.ProbeFailure;
             // Twice, since each of the writer's connections may have been lost.
-            var now = await ProbeAsync(stop).ConfigureAwait(false) is null ? null : await ProbeAsync(stop).ConfigureAwait(false);
+            var now = await ProbeAsync(stop).ConfigureAwait(false) is null
+                ? null
+                : await ProbeAsync(stop).ConfigureAwait(false);
             health.ProbeFailure = now;
-            if (now is null) health.TakeSuspicion(); // Its own failures are no reason for the next probe.
-            if (before is null && now is not null) log.WritesFail(now);
-            if (before is not null && now is null) log.WritesSucceed();
+            if (now is null)
+                health.TakeSuspicion(); // Its own failures are no reason for the next probe.
+            if (before is null && now is not null)
+                log.WritesFail(now);
+            if (before is not null && now is null)
+                log.WritesSucceed();
         }
     }
 
@@ -40,7 +47,10 @@ internal sealed class WriteWatch(JournalStore journal, string node, ILogger log)
         [
             new(
                 $"INSERT INTO {table}(persistence_id, sequence_number, created, message, deleted) VALUES(@id, 1, 0, @bytes, @yes)",
-                ("id", id), ("bytes", RandomNumberGenerator.GetBytes(ProbeBytes)), ("yes", true)),
+                ("id", id),
+                ("bytes", RandomNumberGenerator.GetBytes(ProbeBytes)),
+                ("yes", true)
+            ),
             new($"DELETE FROM {table} WHERE persistence_id = @id", ("id", id)),
         ];
         try

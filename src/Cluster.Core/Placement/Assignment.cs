@@ -8,7 +8,11 @@ namespace ActorCluster.Placement;
 /// <param name="Rejections">The reason for each of the others.</param>
 /// <param name="Parts">What the conference costs each server and link.</param>
 internal sealed record Assignment(
-    MediaNode? Home, IReadOnlyDictionary<string, MediaNode> Servers, IReadOnlyDictionary<string, string> Rejections, ImmutableArray<MediaPart> Parts)
+    MediaNode? Home,
+    IReadOnlyDictionary<string, MediaNode> Servers,
+    IReadOnlyDictionary<string, string> Rejections,
+    ImmutableArray<MediaPart> Parts
+)
 {
     /// <summary>Why a conference has another home server than the one that its placement chose.</summary>
     public const string NewHomeReason = "most of its participants use this server";

@@ -22,8 +22,10 @@ internal sealed class ConferenceLayout
     /// <summary>Puts a participant on a server, or with null on none.</summary>
     public void Put(Attendee person, MediaNode? node)
     {
-        if (_serverOf.Remove(person.Name, out var former)) Count(person, former, -1);
-        if (node is null) return;
+        if (_serverOf.Remove(person.Name, out var former))
+            Count(person, former, -1);
+        if (node is null)
+            return;
         _serverOf[person.Name] = node;
         Count(person, node, +1);
     }
@@ -31,26 +33,42 @@ internal sealed class ConferenceLayout
     /// <summary>A relayed stream costs both of its servers as much as one receiver.</summary>
     public double UnitsOn(MediaNode node)
     {
-        if (!_parts.TryGetValue(node.IncarnationId, out var part)) return 0;
+        if (!_parts.TryGetValue(node.IncarnationId, out var part))
+            return 0;
         var sent = part.Use.RelayedIn(_all).Units * (_parts.Count - 1);
-        return part.Use.UnitsIn(_all) + sent + _parts.Values.Where(other => other != part).Sum(other => other.Use.RelayedIn(_all).Units);
+        return part.Use.UnitsIn(_all)
+            + sent
+            + _parts.Values.Where(other => other != part).Sum(other => other.Use.RelayedIn(_all).Units);
     }
 
     /// <summary>The Mbit/s on each link that it uses, by <see cref="ZoneLinks.Key"/>.</summary>
     public Dictionary<(string, string), double> Traffic() =>
-        Sum(_parts.Values.SelectMany(part => TrafficOf(part).Select(with => (ZoneLinks.Key(part.Node.Zone, with.Zone), with.Mbit))));
+        Sum(
+            _parts.Values.SelectMany(part =>
+                TrafficOf(part).Select(with => (ZoneLinks.Key(part.Node.Zone, with.Zone), with.Mbit))
+            )
+        );
 
     public ImmutableArray<MediaPart> Parts() =>
-    [
-        .. _parts.Values.OrderBy(part => part.Node.IncarnationId).Select(part =>
-            new MediaPart(part.Node.IncarnationId, part.Node.Name, part.Node.Zone, part.Use.People, UnitsOn(part.Node), Sum(TrafficOf(part)))),
-    ];
+        [
+            .. _parts
+                .Values.OrderBy(part => part.Node.IncarnationId)
+                .Select(part => new MediaPart(
+                    part.Node.IncarnationId,
+                    part.Node.Name,
+                    part.Node.Zone,
+                    part.Use.People,
+                    UnitsOn(part.Node),
+                    Sum(TrafficOf(part))
+                )),
+        ];
 
     private static Dictionary<TKey, double> Sum<TKey>(IEnumerable<(TKey Key, double Mbit)> flows)
         where TKey : notnull
     {
         var sums = new Dictionary<TKey, double>();
-        foreach (var (key, mbit) in flows) sums[key] = sums.GetValueOrDefault(key) + mbit;
+        foreach (var (key, mbit) in flows)
+            sums[key] = sums.GetValueOrDefault(key) + mbit;
         return sums;
     }
 
@@ -60,23 +78,28 @@ internal sealed class ConferenceLayout
     {
         foreach (var (zone, people) in part.Zones)
         {
-            if (IsLink(part.Node.Zone, zone)) yield return (zone, people.Sent.Mbit + people.ReceivedIn(_all).Mbit);
+            if (IsLink(part.Node.Zone, zone))
+                yield return (zone, people.Sent.Mbit + people.ReceivedIn(_all).Mbit);
         }
 
         foreach (var origin in _parts.Values)
         {
-            if (IsLink(part.Node.Zone, origin.Node.Zone)) yield return (origin.Node.Zone, origin.Use.RelayedIn(_all).Mbit);
+            if (IsLink(part.Node.Zone, origin.Node.Zone))
+                yield return (origin.Node.Zone, origin.Use.RelayedIn(_all).Mbit);
         }
     }
 
     private void Count(Attendee person, MediaNode node, int sign)
     {
-        if (!_parts.TryGetValue(node.IncarnationId, out var part)) _parts[node.IncarnationId] = part = new Part(node);
+        if (!_parts.TryGetValue(node.IncarnationId, out var part))
+            _parts[node.IncarnationId] = part = new Part(node);
         _all = _all.Plus(person.Use, sign);
         part.Use = part.Use.Plus(person.Use, sign);
         part.Zones[person.Zone] = part.Zones.GetValueOrDefault(person.Zone).Plus(person.Use, sign);
-        if (part.Zones[person.Zone].People == 0) part.Zones.Remove(person.Zone);
-        if (part.Use.People == 0) _parts.Remove(node.IncarnationId);
+        if (part.Zones[person.Zone].People == 0)
+            part.Zones.Remove(person.Zone);
+        if (part.Use.People == 0)
+            _parts.Remove(node.IncarnationId);
     }
 
     private sealed class Part(MediaNode node)

@@ -8,8 +8,15 @@ internal sealed class ConferencePlacement(IMediaRooms rooms) : IConferencePlacem
     public async Task<PlacementDecision> ExplainAsync(string conference, int? people = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(conference);
-        if (people is { } given) ArgumentOutOfRangeException.ThrowIfLessThan(given, 1, nameof(people));
-        try { return await rooms.ExplainAsync(new PlacementRequest(conference, people)).ConfigureAwait(false); }
-        catch (StoreUnavailableException away) { throw new IOException($"The database is unavailable: {away.Message}", away); }
+        if (people is { } given)
+            ArgumentOutOfRangeException.ThrowIfLessThan(given, 1, nameof(people));
+        try
+        {
+            return await rooms.ExplainAsync(new PlacementRequest(conference, people)).ConfigureAwait(false);
+        }
+        catch (StoreUnavailableException away)
+        {
+            throw new IOException($"The database is unavailable: {away.Message}", away);
+        }
     }
 }

@@ -13,7 +13,12 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     public double Needs { get; private init; } = MediaUse.Expected(2).Units;
 
     /// <summary>For a conference that can spread: its home server needs room only for the first participants.</summary>
-    public ExpectedSize Spreading() => this with { Needs = MediaUse.Expected(2).Units, Source = $"{Source}, on several servers" };
+    public ExpectedSize Spreading() =>
+        this with
+        {
+            Needs = MediaUse.Expected(2).Units,
+            Source = $"{Source}, on several servers",
+        };
 
     /// <summary>Said by the caller or the schedule.</summary>
     public static ExpectedSize Said(int people, bool hasCameras = true, bool isWebinar = false)
@@ -27,5 +32,8 @@ internal sealed record ExpectedSize(int People, double Units, string Source)
     public static ExpectedSize OfPeopleIn(MediaRoom room, DateTimeOffset now) =>
         room.OpenedAt is null
             ? new(room.People, room.Reserved, "as before") { Needs = room.SureAt(now, now) }
-            : new(Math.Max(1, room.MostPeople), room.UnitsAt(now, now), "as are there") { Needs = room.SureAt(now, now) };
+            : new(Math.Max(1, room.MostPeople), room.UnitsAt(now, now), "as are there")
+            {
+                Needs = room.SureAt(now, now),
+            };
 }

@@ -9,7 +9,14 @@ namespace ActorCluster.Placement;
 /// <param name="Server">What it said last of its media server.</param>
 /// <param name="ReportedAt">When it said so.</param>
 internal sealed record MediaNode(
-    long IncarnationId, string Name, string Zone, double Capacity, bool IsUp, MediaServerState Server, DateTimeOffset ReportedAt)
+    long IncarnationId,
+    string Name,
+    string Zone,
+    double Capacity,
+    bool IsUp,
+    MediaServerState Server,
+    DateTimeOffset ReportedAt
+)
 {
     /// <summary>At which other nodes reach it.</summary>
     public string Address { get; init; } = "";

@@ -7,7 +7,14 @@ namespace ActorCluster.Placement;
 /// <param name="People">How many they are.</param>
 /// <param name="Units">What they and the relays cost the server.</param>
 /// <param name="Traffic">By other zone, in Mbit/s: the relays from there, and the connections of the participants who are there.</param>
-internal sealed record MediaPart(long IncarnationId, string Node, string Zone, int People, double Units, IReadOnlyDictionary<string, double> Traffic)
+internal sealed record MediaPart(
+    long IncarnationId,
+    string Node,
+    string Zone,
+    int People,
+    double Units,
+    IReadOnlyDictionary<string, double> Traffic
+)
 {
     /// <summary>The streams that the server receives from other servers, by its last report.</summary>
     public int Relays { get; init; }

@@ -11,37 +11,71 @@ internal sealed class MediaPartTable(StoreAddress store, StoreSession db)
     public async Task<ILookup<string, MediaPart>> ByConferenceAsync()
     {
         var rows = await db.ReadAsync(
-            row => (Conference: row.GetString(0), Part: new MediaPart(
-                row.GetInt64(1), row.GetString(2), row.GetString(3), row.GetInt32(4), row.GetDouble(5), TrafficOf(row.GetString(6)))
-            { Relays = row.GetInt32(7) }),
-            $"SELECT conference, life, node, zone, people, units, traffic, relays FROM {_parts} ORDER BY life").ConfigureAwait(false);
+                row =>
+                    (
+                        Conference: row.GetString(0),
+                        Part: new MediaPart(
+                            row.GetInt64(1),
+                            row.GetString(2),
+                            row.GetString(3),
+                            row.GetInt32(4),
+                            row.GetDouble(5),
+                            TrafficOf(row.GetString(6))
+                        )
+                        {
+                            Relays = row.GetInt32(7),
+                        }
+                    ),
+                $"SELECT conference, life, node, zone, people, units, traffic, relays FROM {_parts} ORDER BY life"
+            )
+            .ConfigureAwait(false);
         return rows.ToLookup(row => row.Conference, row => row.Part, StringComparer.Ordinal);
     }
 
     /// <summary>Replaces the parts of a conference.</summary>
     public async Task WriteAsync(string conference, IEnumerable<MediaPart> parts)
     {
-        await db.RunAsync($"DELETE FROM {_parts} WHERE conference = @conference", ("conference", conference)).ConfigureAwait(false);
+        await db.RunAsync($"DELETE FROM {_parts} WHERE conference = @conference", ("conference", conference))
+            .ConfigureAwait(false);
         foreach (var part in parts)
         {
-            var traffic = new JsonObject(part.Traffic.Select(with => KeyValuePair.Create(with.Key, (JsonNode?)Math.Round(with.Value, 2))));
+            var traffic = new JsonObject(
+                part.Traffic.Select(with => KeyValuePair.Create(with.Key, (JsonNode?)Math.Round(with.Value, 2)))
+            );
             await db.RunAsync(
-                $"""
-                INSERT INTO {_parts}(conference, life, node, zone, people, units, traffic, relays)
-                VALUES(@conference, @life, @node, @zone, @people, @units, @traffic, @relays)
-                """,
-                ("conference", conference), ("life", part.IncarnationId), ("node", part.Node), ("zone", part.Zone), ("people", part.People),
-                ("units", part.Units), ("traffic", traffic.ToJsonString()), ("relays", part.Relays)).ConfigureAwait(false);
+                    $"""
+                    INSERT INTO {_parts}(conference, life, node, zone, people, units, traffic, relays)
+                    VALUES(@conference, @life, @node, @zone, @people, @units, @traffic, @relays)
+                    """,
+                    ("conference", conference),
+                    ("life", part.IncarnationId),
+                    ("node", part.Node),
+                    ("zone", part.Zone),
+                    ("people", part.People),
+                    ("units", part.Units),
+                    ("traffic", traffic.ToJsonString()),
+                    ("relays", part.Relays)
+                )
+                .ConfigureAwait(false);
         }
     }
 
-    public Task WriteRelaysAsync(string conference, long incarnationId, int relays) => db.RunAsync(
-        $"UPDATE {_parts} SET relays = @relays WHERE conference = @conference AND life = @life",
-        ("conference", conference), ("life", incarnationId), ("relays", relays));
+    public Task WriteRelaysAsync(string conference, long incarnationId, int relays) =>
+        db.RunAsync(
+            $"UPDATE {_parts} SET relays = @relays WHERE conference = @conference AND life = @life",
+            ("conference", conference),
+            ("life", incarnationId),
+            ("relays", relays)
+        );
 
     public Task DeleteOrphansAsync() =>
-        db.RunAsync($"DELETE FROM {_parts} WHERE conference NOT IN (SELECT conference FROM {store.Table(PlacementSchema.Rooms)})");
+        db.RunAsync(
+            $"DELETE FROM {_parts} WHERE conference NOT IN (SELECT conference FROM {store.Table(PlacementSchema.Rooms)})"
+        );
 
     private static Dictionary<string, double> TrafficOf(string json) =>
-        JsonNode.Parse(json)!.AsObject().ToDictionary(with => with.Key, with => (double)with.Value!, StringComparer.Ordinal);
+        JsonNode
+            .Parse(json)!
+            .AsObject()
+            .ToDictionary(with => with.Key, with => (double)with.Value!, StringComparer.Ordinal);
 }

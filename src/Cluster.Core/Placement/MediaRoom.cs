@@ -61,7 +61,8 @@ internal sealed record MediaRoom
     /// <summary>A participant uses another server than this one, its home server.</summary>
     public bool IsSpread => Parts.Any(part => part.IncarnationId != IncarnationId);
 
-    public bool Uses(long incarnationId) => IncarnationId == incarnationId || Parts.Any(part => part.IncarnationId == incarnationId);
+    public bool Uses(long incarnationId) =>
+        IncarnationId == incarnationId || Parts.Any(part => part.IncarnationId == incarnationId);
 
     /// <summary><see cref="UnitsAt"/>, or <see cref="SureAt"/>, for one of the nodes that it <see cref="Uses"/>.</summary>
     public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlySure = false) =>
@@ -71,41 +72,50 @@ internal sealed record MediaRoom
 
     /// <summary>What it says of others of its series: who came, once most have, or who is announced; null: nothing yet.</summary>
     public ExpectedSize? TellsAt(DateTimeOffset now) =>
-        now - OpenedAt >= ComeWithin ? new(MostPeople, Most, "") : IsAnnounced ? new(People, Reserved, "") : null;
+        now - OpenedAt >= ComeWithin ? new(MostPeople, Most, "")
+        : IsAnnounced ? new(People, Reserved, "")
+        : null;
 
     /// <summary>What it costs soon. A choice counts at once and in full; as people come, who is there takes the place of who was expected.</summary>
     /// <param name="now">The time.</param>
     /// <param name="reportedAt">When its node reported last.</param>
     public double UnitsAt(DateTimeOffset now, DateTimeOffset reportedAt)
     {
-        if (OpenedAt is not { } opened) return Reserved * Left(now - PlacedAt - WaitsFor, ComeWithin);
+        if (OpenedAt is not { } opened)
+            return Reserved * Left(now - PlacedAt - WaitsFor, ComeWithin);
         var trust = Left(now - reportedAt, ReportHolds);
-        return Present + (Math.Max(0, Reserved - Present) * (1 - trust + (trust * Left(now - opened, IsAnnounced ? ComeWithin : GuessHolds))));
+        return Present
+            + (
+                Math.Max(0, Reserved - Present)
+                * (1 - trust + (trust * Left(now - opened, IsAnnounced ? ComeWithin : GuessHolds)))
+            );
     }
 
     /// <summary>The part of <see cref="UnitsAt"/> that no other conference may have: who is there, and who is announced.</summary>
-    public double SureAt(DateTimeOffset now, DateTimeOffset reportedAt) => IsAnnounced ? UnitsAt(now, reportedAt) : Present;
+    public double SureAt(DateTimeOffset now, DateTimeOffset reportedAt) =>
+        IsAnnounced ? UnitsAt(now, reportedAt) : Present;
 
     /// <summary>The room of a conference on the node that was chosen for it.</summary>
     /// <param name="decision">Names a node.</param>
     /// <param name="zones">Where its people are.</param>
     /// <param name="former">Its room until now; null: it had none.</param>
     /// <param name="now">The time.</param>
-    public static MediaRoom Of(PlacementDecision decision, PeopleByZone zones, MediaRoom? former, DateTimeOffset now) => new()
-    {
-        PlacedAt = now,
-        Conference = decision.Conference,
-        Node = decision.Node!,
-        IncarnationId = decision.IncarnationId,
-        People = decision.People,
-        Reserved = decision.Units,
-        IsAnnounced = decision.IsAnnounced || former?.IsAnnounced == true,
-        Zones = zones,
-        Reason = decision.Reason,
-        Present = former?.Present ?? 0, // They come along: until the next report nobody else may have their place.
-        MostPeople = former?.MostPeople ?? 0,
-        Most = former?.Most ?? 0,
-    };
+    public static MediaRoom Of(PlacementDecision decision, PeopleByZone zones, MediaRoom? former, DateTimeOffset now) =>
+        new()
+        {
+            PlacedAt = now,
+            Conference = decision.Conference,
+            Node = decision.Node!,
+            IncarnationId = decision.IncarnationId,
+            People = decision.People,
+            Reserved = decision.Units,
+            IsAnnounced = decision.IsAnnounced || former?.IsAnnounced == true,
+            Zones = zones,
+            Reason = decision.Reason,
+            Present = former?.Present ?? 0, // They come along: until the next report nobody else may have their place.
+            MostPeople = former?.MostPeople ?? 0,
+            Most = former?.Most ?? 0,
+        };
 
     /// <summary>The room of a conference with relays, after its participants were assigned.</summary>
     /// <param name="conference">Its name.</param>
@@ -115,21 +125,42 @@ internal sealed record MediaRoom
     public static MediaRoom Of(string conference, Assignment assignment, MediaRoom? former, DateTimeOffset now)
     {
         var home = assignment.Home!;
-        var room = former ?? new() { Conference = conference, Node = "", IncarnationId = 0, People = assignment.Servers.Count, Reserved = 0 };
+        var room = former
+            ?? new()
+            {
+                Conference = conference,
+                Node = "",
+                IncarnationId = 0,
+                People = assignment.Servers.Count,
+                Reserved = 0,
+            };
         if (room.IncarnationId != home.IncarnationId)
-            room = room with { Node = home.Name, IncarnationId = home.IncarnationId, Reason = Assignment.NewHomeReason, PlacedAt = now };
+            room = room with
+            {
+                Node = home.Name,
+                IncarnationId = home.IncarnationId,
+                Reason = Assignment.NewHomeReason,
+                PlacedAt = now,
+            };
         var relays = room.Parts.ToDictionary(part => part.IncarnationId, part => part.Relays);
-        return room with { Parts = [.. assignment.Parts.Select(part => part with { Relays = relays.GetValueOrDefault(part.IncarnationId) })] };
+        return room with
+        {
+            Parts =
+            [
+                .. assignment.Parts.Select(part => part with { Relays = relays.GetValueOrDefault(part.IncarnationId) }),
+            ],
+        };
     }
 
     /// <summary>With who is there now.</summary>
-    public MediaRoom Seen(MediaUse use, DateTimeOffset now) => this with
-    {
-        Present = use.Units,
-        OpenedAt = use.People > 0 ? OpenedAt ?? now : OpenedAt,
-        MostPeople = Math.Max(MostPeople, use.People),
-        Most = Math.Max(Most, use.Units),
-    };
+    public MediaRoom Seen(MediaUse use, DateTimeOffset now) =>
+        this with
+        {
+            Present = use.Units,
+            OpenedAt = use.People > 0 ? OpenedAt ?? now : OpenedAt,
+            MostPeople = Math.Max(MostPeople, use.People),
+            Most = Math.Max(Most, use.Units),
+        };
 
     /// <summary>What remains after so long.</summary>
     private static double Left(TimeSpan age, TimeSpan half) => age <= TimeSpan.Zero ? 1 : Math.Pow(2, -(age / half));

@@ -37,38 +37,59 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
     public static MediaUse Expected(int people) => new(people, people, people, 0);
 
     public static MediaUse ExpectedInWebinar(int people) =>
-        Expected(Math.Min(people, ExpectedOnStage)) with { People = people, Audience = Math.Max(0, people - ExpectedOnStage) };
+        Expected(Math.Min(people, ExpectedOnStage)) with
+        {
+            People = people,
+            Audience = Math.Max(0, people - ExpectedOnStage),
+        };
 
     /// <summary>With other people added, or with <paramref name="sign"/> -1 taken away.</summary>
     public MediaUse Plus(MediaUse other, int sign = 1) =>
-        new(People + (sign * other.People), Audio + (sign * other.Audio), Cameras + (sign * other.Cameras), Screens + (sign * other.Screens))
-        { Audience = Audience + (sign * other.Audience) };
+        new(
+            People + (sign * other.People),
+            Audio + (sign * other.Audio),
+            Cameras + (sign * other.Cameras),
+            Screens + (sign * other.Screens)
+        )
+        {
+            Audience = Audience + (sign * other.Audience),
+        };
 
     /// <summary>What these people cost their server, as a part of a conference.</summary>
     public double UnitsIn(MediaUse all)
     {
         var received = ReceivedIn(all);
-        return (UnitsPerConnection * ((2 * People) - Audience)) + received.Units - Math.Min(SmallPictures, received.Cameras);
+        return (UnitsPerConnection * ((2 * People) - Audience))
+            + received.Units
+            - Math.Min(SmallPictures, received.Cameras);
     }
 
     /// <summary>What these people receive, as a part of a conference. Nobody receives their own streams.</summary>
-    public Flow ReceivedIn(MediaUse all) => new(
-        Received(Audio, all.Audio, int.MaxValue), Received(Cameras, all.Cameras, all.CamerasShown), Received(Screens, all.Screens, PicturesMax));
+    public Flow ReceivedIn(MediaUse all) =>
+        new(
+            Received(Audio, all.Audio, int.MaxValue),
+            Received(Cameras, all.Cameras, all.CamerasShown),
+            Received(Screens, all.Screens, PicturesMax)
+        );
 
     /// <summary>
     /// What these people's server relays to another server of the conference. Viewers choose the same pictures, those of the last
     /// speakers, and the speakers among them choose one more in place of their own.
     /// </summary>
-    public Flow RelayedIn(MediaUse all) => new(
-        Audio,
-        all.Cameras == 0 ? 0 : Cameras * Math.Min(1, (all.CamerasShown + 1.0) / all.Cameras),
-        Math.Min(Screens, PicturesMax));
+    public Flow RelayedIn(MediaUse all) =>
+        new(
+            Audio,
+            all.Cameras == 0 ? 0 : Cameras * Math.Min(1, (all.CamerasShown + 1.0) / all.Cameras),
+            Math.Min(Screens, PicturesMax)
+        );
 
     private int CamerasShown => PicturesMax - Math.Min(Screens, PicturesMax);
 
-    private double Received(int sendersHere, int senders, int most) => People < 1 || senders < 1
-        ? 0
-        : ((double)sendersHere * Math.Min(senders - 1, most)) + ((double)Math.Max(0, People - sendersHere) * Math.Min(senders, most));
+    private double Received(int sendersHere, int senders, int most) =>
+        People < 1 || senders < 1
+            ? 0
+            : ((double)sendersHere * Math.Min(senders - 1, most))
+                + ((double)Math.Max(0, People - sendersHere) * Math.Min(senders, most));
 
     /// <summary>Streams on their way, each counted once for each receiver.</summary>
     internal readonly record struct Flow(double Voices, double Cameras, double Screens)

@@ -33,26 +33,38 @@ internal sealed class ParticipantPlacer
         var usable = view.Nodes.Where(node => node.HasRooms && !request.Unusable.Contains(node.IncarnationId)).ToList();
         _usable = usable.ToDictionary(node => node.IncarnationId);
         _free = usable.ToDictionary(node => node.IncarnationId, node => view.FreeOn(node, request.Conference));
-        _carriedForOthers = view.Links.Capacities.Keys.ToDictionary(link => link, link => view.Carried(link, but: request.Conference));
-        _open = usable.FindAll(node => !request.Leaving.Contains(node.IncarnationId) && (IsHome(node) || node is { HasRelays: true, Obstacle: null }));
+        _carriedForOthers = view.Links.Capacities.Keys.ToDictionary(
+            link => link,
+            link => view.Carried(link, but: request.Conference)
+        );
+        _open = usable.FindAll(node =>
+            !request.Leaving.Contains(node.IncarnationId)
+            && (IsHome(node) || node is { HasRelays: true, Obstacle: null })
+        );
     }
 
-    public static Assignment Decide(AssignmentRequest request, PlacementView view) => new ParticipantPlacer(request, view).Decide();
+    public static Assignment Decide(AssignmentRequest request, PlacementView view) =>
+        new ParticipantPlacer(request, view).Decide();
 
     private Assignment Decide()
     {
         var people = _request.People;
-        foreach (var person in people) _layout.Put(person, _usable.GetValueOrDefault(person.Server));
-        foreach (var person in people.Where(person => _request.Leaving.Contains(person.Server))) TryPlace(person, _open);
+        foreach (var person in people)
+            _layout.Put(person, _usable.GetValueOrDefault(person.Server));
+        foreach (var person in people.Where(person => _request.Leaving.Contains(person.Server)))
+            TryPlace(person, _open);
         foreach (var person in people.Where(person => _layout.ServerOf(person) is null))
         {
-            if (TryPlace(person, _open.Count > 0 ? _open : [.. _usable.Values.Where(IsHome)]) is { } reason) _rejections[person.Name] = reason;
+            if (TryPlace(person, _open.Count > 0 ? _open : [.. _usable.Values.Where(IsHome)]) is { } reason)
+                _rejections[person.Name] = reason;
         }
 
         if (!_request.IsPinned)
         {
-            foreach (var zone in people.Select(person => person.Zone).Distinct()) Localize(zone);
-            foreach (var node in _layout.InUse.ToList()) Relieve(node);
+            foreach (var zone in people.Select(person => person.Zone).Distinct())
+                Localize(zone);
+            foreach (var node in _layout.InUse.ToList())
+                Relieve(node);
         }
 
         return new Assignment(NextHome(), _layout.Servers, _rejections, _layout.Parts());
@@ -63,10 +75,13 @@ internal sealed class ParticipantPlacer
     {
         var before = _layout.Traffic();
         var moves = _moves.Count;
-        if (Options(person, nodes, before).MinBy(option => option.Rank) is not { } best) return "no node has a media server with relays";
+        if (Options(person, nodes, before).MinBy(option => option.Rank) is not { } best)
+            return "no node has a media server with relays";
         Move(person, best.Node);
-        if (best.OverloadsLink && !_request.IsPinned) Localize(person.Zone);
-        if (OverloadedLink(before) is not { } reason) return null;
+        if (best.OverloadsLink && !_request.IsPinned)
+            Localize(person.Zone);
+        if (OverloadedLink(before) is not { } reason)
+            return null;
         Undo(moves);
         return reason;
     }
@@ -75,33 +90,47 @@ internal sealed class ParticipantPlacer
     private void Localize(string zone)
     {
         var local = _open.FindAll(node => node.Zone == zone);
-        if (local.Count == 0 || _layout.Servers.Count < 2) return;
+        if (local.Count == 0 || _layout.Servers.Count < 2)
+            return;
         var before = _layout.Traffic();
         var moves = _moves.Count;
-        foreach (var person in _request.People.Where(person => person.Zone == zone && _layout.ServerOf(person) is { } on && on.Zone != zone))
+        foreach (
+            var person in _request.People.Where(person =>
+                person.Zone == zone && _layout.ServerOf(person) is { } on && on.Zone != zone
+            )
+        )
         {
             var fitting = Options(person, local, before).Where(option => option.Load <= MoveLoadMax);
-            if (fitting.MinBy(option => option.Rank) is not { } best) break;
+            if (fitting.MinBy(option => option.Rank) is not { } best)
+                break;
             Move(person, best.Node);
         }
 
-        if (before.Values.Sum() - _layout.Traffic().Values.Sum() < WorthMbit || OverloadedLink(before) is not null) Undo(moves);
+        if (before.Values.Sum() - _layout.Traffic().Values.Sum() < WorthMbit || OverloadedLink(before) is not null)
+            Undo(moves);
     }
 
     /// <summary>Moves the newest participants off a server that the conference has outgrown.</summary>
     private void Relieve(MediaNode node)
     {
-        if (LoadOf(node) <= 1 || IsSmallOn(node)) return;
+        if (LoadOf(node) <= 1 || IsSmallOn(node))
+            return;
         var others = _open.FindAll(other => other != node);
         foreach (var person in _request.People.Reverse().Where(person => _layout.ServerOf(person) == node))
         {
-            var fitting = Options(person, others, _layout.Traffic()).Where(option => option is { Load: <= MoveLoadMax, OverloadsLink: false });
-            if (LoadOf(node) <= MoveLoadMax || fitting.MinBy(option => option.Rank) is not { } best) return;
+            var fitting = Options(person, others, _layout.Traffic())
+                .Where(option => option is { Load: <= MoveLoadMax, OverloadsLink: false });
+            if (LoadOf(node) <= MoveLoadMax || fitting.MinBy(option => option.Rank) is not { } best)
+                return;
             Move(person, best.Node);
         }
     }
 
-    private List<Option> Options(Attendee person, List<MediaNode> nodes, Dictionary<(string, string), double> trafficBefore)
+    private List<Option> Options(
+        Attendee person,
+        List<MediaNode> nodes,
+        Dictionary<(string, string), double> trafficBefore
+    )
     {
         var present = _layout.ServerOf(person);
         _layout.Put(person, null);
@@ -111,7 +140,14 @@ internal sealed class ParticipantPlacer
             _layout.Put(person, node);
             var load = LoadOf(node);
             var fits = load <= 1 || (!isNew && IsSmallOn(node));
-            var option = new Option(node, OverloadedLink(trafficBefore) is not null, fits, _layout.Traffic().Values.Sum(), isNew, load);
+            var option = new Option(
+                node,
+                OverloadedLink(trafficBefore) is not null,
+                fits,
+                _layout.Traffic().Values.Sum(),
+                isNew,
+                load
+            );
             _layout.Put(person, null);
             return option;
         });
@@ -120,19 +156,28 @@ internal sealed class ParticipantPlacer
     }
 
     /// <summary>A link that is beyond its capacity and carries more than before; null for none.</summary>
-    private string? OverloadedLink(Dictionary<(string, string), double> before) => _carriedForOthers.Count == 0 ? null : _layout.Traffic()
-        .Where(link => link.Value > before.GetValueOrDefault(link.Key) + 1e-9)
-        .Select(link => _view.Links.Overloaded(link.Key, link.Value + _carriedForOthers.GetValueOrDefault(link.Key)))
-        .FirstOrDefault(reason => reason is not null);
+    private string? OverloadedLink(Dictionary<(string, string), double> before) =>
+        _carriedForOthers.Count == 0
+            ? null
+            : _layout
+                .Traffic()
+                .Where(link => link.Value > before.GetValueOrDefault(link.Key) + 1e-9)
+                .Select(link =>
+                    _view.Links.Overloaded(link.Key, link.Value + _carriedForOthers.GetValueOrDefault(link.Key))
+                )
+                .FirstOrDefault(reason => reason is not null);
 
     private double LoadOf(MediaNode node) => 1 - ((_free[node.IncarnationId] - _layout.UnitsOn(node)) / node.Units);
 
-    private bool IsSmallOn(MediaNode node) => _layout.CountOn(node) == _layout.Servers.Count && _layout.UnitsOn(node) < SmallShare * node.Units;
+    private bool IsSmallOn(MediaNode node) =>
+        _layout.CountOn(node) == _layout.Servers.Count && _layout.UnitsOn(node) < SmallShare * node.Units;
 
     private bool IsHome(MediaNode node) => node.IncarnationId == _request.Home;
 
     private MediaNode? NextHome() =>
-        _layout.InUse.FirstOrDefault(IsHome) ?? _layout.InUse.MaxBy(_layout.CountOn) ?? _usable.GetValueOrDefault(_request.Home);
+        _layout.InUse.FirstOrDefault(IsHome)
+        ?? _layout.InUse.MaxBy(_layout.CountOn)
+        ?? _usable.GetValueOrDefault(_request.Home);
 
     private void Move(Attendee person, MediaNode to)
     {

@@ -8,7 +8,9 @@ namespace ActorCluster.Placement;
 internal sealed record PeopleByZone(ImmutableSortedDictionary<string, int> Counts)
 {
     /// <summary>Nobody knows: no link is counted.</summary>
-    public static readonly PeopleByZone Unknown = new(ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal));
+    public static readonly PeopleByZone Unknown = new(
+        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal)
+    );
 
     /// <summary>All in one zone.</summary>
     public static PeopleByZone In(string zone) => zone.Length == 0 ? Unknown : new(Unknown.Counts.Add(zone, 1));
@@ -18,12 +20,19 @@ internal sealed record PeopleByZone(ImmutableSortedDictionary<string, int> Count
     {
         var counts = Unknown.Counts.ToBuilder();
         foreach (var pair in text.Split(';', StringSplitOptions.RemoveEmptyEntries))
-            if (pair.LastIndexOf('=') is var at and > 0 && int.TryParse(pair.AsSpan(at + 1), CultureInfo.InvariantCulture, out var people) && people > 0) counts[pair[..at]] = people;
+            if (
+                pair.LastIndexOf('=') is var at and > 0
+                && int.TryParse(pair.AsSpan(at + 1), CultureInfo.InvariantCulture, out var people)
+                && people > 0
+            )
+                counts[pair[..at]] = people;
         return new(counts.ToImmutable());
     }
 
     /// <summary>Share of the people who are in a zone, 0 to 1.</summary>
-    public double ShareOf(string zone) => Counts.TryGetValue(zone, out var people) ? people / (double)Counts.Values.Sum() : 0;
+    public double ShareOf(string zone) =>
+        Counts.TryGetValue(zone, out var people) ? people / (double)Counts.Values.Sum() : 0;
 
-    public override string ToString() => string.Join(';', Counts.Select(c => string.Create(CultureInfo.InvariantCulture, $"{c.Key}={c.Value}")));
+    public override string ToString() =>
+        string.Join(';', Counts.Select(c => string.Create(CultureInfo.InvariantCulture, $"{c.Key}={c.Value}")));
 }

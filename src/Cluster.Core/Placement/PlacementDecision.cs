@@ -43,11 +43,17 @@ public sealed record PlacementDecision
     /// <inheritdoc />
     public override string ToString()
     {
-        var text = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $"{Conference}: {Node ?? "refused"}, {Reason}"));
+        var text = new StringBuilder(
+            string.Create(CultureInfo.InvariantCulture, $"{Conference}: {Node ?? "refused"}, {Reason}")
+        );
         foreach (var node in Candidates)
         {
-            var figures = node.Obstacle ?? string.Create(CultureInfo.InvariantCulture, $"would have load {node.LoadAfter:0.00}");
-            text.Append(CultureInfo.InvariantCulture, $"\n{(node.Node == Node ? '*' : ' ')} {node.Node}: load {node.Load:0.00}, {node.Conferences} conference{(node.Conferences == 1 ? "" : "s")}; {figures}");
+            var figures = node.Obstacle
+                ?? string.Create(CultureInfo.InvariantCulture, $"would have load {node.LoadAfter:0.00}");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"\n{(node.Node == Node ? '*' : ' ')} {node.Node}: load {node.Load:0.00}, {node.Conferences} conference{(node.Conferences == 1 ? "" : "s")}; {figures}"
+            );
         }
         return text.ToString();
     }

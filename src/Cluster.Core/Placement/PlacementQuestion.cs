@@ -25,7 +25,11 @@ public sealed record PlacementQuestion
         var figures = Candidates.Select(c => (Candidate: c, Figure: figure(c))).ToList();
         var least = figures.Min(f => f.Figure);
         var equals = figures.FindAll(f => f.Figure <= least + 1e-9);
-        if (equals.Count == 0) throw new ArgumentException($"The figure of {Candidates[0].Node} or another node is no number.", nameof(figure));
+        if (equals.Count == 0)
+            throw new ArgumentException(
+                $"The figure of {Candidates[0].Node} or another node is no number.",
+                nameof(figure)
+            );
         return equals[Random?.Next(equals.Count) ?? 0].Candidate;
     }
 }

@@ -9,7 +9,11 @@ namespace ActorCluster.Placement;
 internal sealed record PlacementRules(IPlacementPolicy Policy, ZoneLinks Links, ImmutableArray<string> Hosts)
 {
     /// <summary>Those that <c>Cluster:Placement:Policy</c> names.</summary>
-    public static readonly ImmutableArray<IPlacementPolicy> Policies = [WeightedParticipants.Instance, LeastConferences.Instance];
+    public static readonly ImmutableArray<IPlacementPolicy> Policies =
+    [
+        WeightedParticipants.Instance,
+        LeastConferences.Instance,
+    ];
 
     public static readonly PlacementRules Default = new(WeightedParticipants.Instance, ZoneLinks.Unlimited, []);
 
@@ -27,5 +31,6 @@ internal sealed record PlacementRules(IPlacementPolicy Policy, ZoneLinks Links, 
     public static IPlacementPolicy? PolicyOf(string name) => Policies.FirstOrDefault(p => p.Name == name);
 
     /// <summary>Nodes in the order of <see cref="Hosts"/>, then as they come.</summary>
-    public ImmutableArray<MediaNode> Order(IEnumerable<MediaNode> nodes) => [.. nodes.OrderBy(n => Hosts.IndexOf(n.Name) is >= 0 and var place ? place : int.MaxValue)];
+    public ImmutableArray<MediaNode> Order(IEnumerable<MediaNode> nodes) =>
+        [.. nodes.OrderBy(n => Hosts.IndexOf(n.Name) is >= 0 and var place ? place : int.MaxValue)];
 }

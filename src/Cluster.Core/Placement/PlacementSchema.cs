@@ -22,27 +22,27 @@ internal static class PlacementSchema
     public const string RelayServers = "ac_media_relay";
 
     public static ImmutableArray<string> ForRelays(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Parts)}(
-            conference TEXT NOT NULL, life BIGINT NOT NULL, node TEXT NOT NULL, zone TEXT NOT NULL, people INTEGER NOT NULL,
-            units DOUBLE PRECISION NOT NULL, traffic TEXT NOT NULL, relays INTEGER NOT NULL, PRIMARY KEY (conference, life))
-        """,
-        $"CREATE TABLE IF NOT EXISTS {store.Table(RelayServers)}(life BIGINT PRIMARY KEY)",
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Parts)}(
+                    conference TEXT NOT NULL, life BIGINT NOT NULL, node TEXT NOT NULL, zone TEXT NOT NULL, people INTEGER NOT NULL,
+                    units DOUBLE PRECISION NOT NULL, traffic TEXT NOT NULL, relays INTEGER NOT NULL, PRIMARY KEY (conference, life))
+                """,
+            $"CREATE TABLE IF NOT EXISTS {store.Table(RelayServers)}(life BIGINT PRIMARY KEY)",
+        ];
 
     public static ImmutableArray<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Rooms)}(
-            conference TEXT PRIMARY KEY, node TEXT NOT NULL, life BIGINT NOT NULL, people INTEGER NOT NULL, announced INTEGER NOT NULL, reserved DOUBLE PRECISION NOT NULL, zones TEXT NOT NULL, reason TEXT NOT NULL, placed_at BIGINT NOT NULL,
-            present DOUBLE PRECISION NOT NULL, opened_at BIGINT NOT NULL, most_people INTEGER NOT NULL, most DOUBLE PRECISION NOT NULL)
-        """,
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Servers)}(life BIGINT PRIMARY KEY, state TEXT NOT NULL, reported_at BIGINT NOT NULL)",
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Series)}(
-            series TEXT PRIMARY KEY, conferences INTEGER NOT NULL, people DOUBLE PRECISION NOT NULL, units DOUBLE PRECISION NOT NULL, learned_at BIGINT NOT NULL)
-        """,
-        $"CREATE INDEX IF NOT EXISTS {Series}_learned ON {store.Table(Series)}(learned_at)",
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Rooms)}(
+                    conference TEXT PRIMARY KEY, node TEXT NOT NULL, life BIGINT NOT NULL, people INTEGER NOT NULL, announced INTEGER NOT NULL, reserved DOUBLE PRECISION NOT NULL, zones TEXT NOT NULL, reason TEXT NOT NULL, placed_at BIGINT NOT NULL,
+                    present DOUBLE PRECISION NOT NULL, opened_at BIGINT NOT NULL, most_people INTEGER NOT NULL, most DOUBLE PRECISION NOT NULL)
+                """,
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Servers)}(life BIGINT PRIMARY KEY, state TEXT NOT NULL, reported_at BIGINT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Series)}(
+                    series TEXT PRIMARY KEY, conferences INTEGER NOT NULL, people DOUBLE PRECISION NOT NULL, units DOUBLE PRECISION NOT NULL, learned_at BIGINT NOT NULL)
+                """,
+            $"CREATE INDEX IF NOT EXISTS {Series}_learned ON {store.Table(Series)}(learned_at)",
+        ];
 }

@@ -27,13 +27,21 @@ internal sealed record TypicalSize(int Count, double People, double Units)
     {
         foreach (var room in view.Rooms)
         {
-            if (room.TellsAt(view.Now) is not { } tells) continue;
+            if (room.TellsAt(view.Now) is not { } tells)
+                continue;
             ofAll = ofAll.With(tells.People, tells.Units);
-            if (ConferenceSeries.Of(room.Conference) == series) ofSeries = ofSeries.With(tells.People, tells.Units);
+            if (ConferenceSeries.Of(room.Conference) == series)
+                ofSeries = ofSeries.With(tells.People, tells.Units);
         }
         var weight = Math.Min(ofSeries.Count, Memory);
         var (people, units) = (Mix(ofSeries.People, ofAll.People), Mix(ofSeries.Units, ofAll.Units));
-        return new(Math.Max(1, (int)Math.Round(people)), units, ofSeries.Count > 0 ? $"as in {series}" : ofAll.Count > 0 ? "as in other conferences" : "a guess");
+        return new(
+            Math.Max(1, (int)Math.Round(people)),
+            units,
+            ofSeries.Count > 0 ? $"as in {series}"
+                : ofAll.Count > 0 ? "as in other conferences"
+                : "a guess"
+        );
 
         double Mix(double own, double all) => ((weight * own) + all) / (weight + 1);
     }

@@ -15,8 +15,17 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
         var links = Unlimited.Capacities.ToBuilder();
         foreach (var link in text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
-            if (link.Split('=', StringSplitOptions.TrimEntries) is not [var pair, var figure] || pair.Split('/', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } one, { Length: > 0 } other]) return null;
-            if (one == other || !double.TryParse(figure, CultureInfo.InvariantCulture, out var mbit) || mbit is not (> 0 and <= 1_000_000)) return null;
+            if (
+                link.Split('=', StringSplitOptions.TrimEntries) is not [var pair, var figure]
+                || pair.Split('/', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } one, { Length: > 0 } other]
+            )
+                return null;
+            if (
+                one == other
+                || !double.TryParse(figure, CultureInfo.InvariantCulture, out var mbit)
+                || mbit is not (> 0 and <= 1_000_000)
+            )
+                return null;
             links[Key(one, other)] = mbit;
         }
         return new(links.ToImmutable());
@@ -29,17 +38,20 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     /// <summary>What the link between two zones carries, in both directions together.</summary>
     /// <param name="link">As <see cref="Key"/> names it.</param>
     /// <param name="rooms">All that are placed, each with the zone of its node.</param>
-    public static double Carried((string One, string Other) link, IEnumerable<(string Zone, MediaRoom Room)> rooms) => rooms.Sum(placed =>
-        placed.Room.Parts.IsEmpty
-            ? Across(placed.Zone, other => Mbit(placed.Room.People, placed.Room.Zones, other), link)
-            : placed.Room.Parts.Sum(part => Across(part.Zone, other => part.Traffic.GetValueOrDefault(other), link)));
+    public static double Carried((string One, string Other) link, IEnumerable<(string Zone, MediaRoom Room)> rooms) =>
+        rooms.Sum(placed =>
+            placed.Room.Parts.IsEmpty
+                ? Across(placed.Zone, other => Mbit(placed.Room.People, placed.Room.Zones, other), link)
+                : placed.Room.Parts.Sum(part => Across(part.Zone, other => part.Traffic.GetValueOrDefault(other), link))
+        );
 
     /// <summary>The rejection if a link cannot carry so much; null if it can.</summary>
     public string? Overloaded((string One, string Other) link, double mbit) =>
         Capacities.TryGetValue(Key(link.One, link.Other), out var capacity) && mbit > capacity
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"the link {link.One}/{link.Other} would carry {Math.Round(mbit, mbit < 10 ? 1 : 0)} of {capacity:0.#} Mbit/s")
+                $"the link {link.One}/{link.Other} would carry {Math.Round(mbit, mbit < 10 ? 1 : 0)} of {capacity:0.#} Mbit/s"
+            )
             : null;
 
     /// <summary>The first link that would carry more than it can if a conference came to a node; null for none.</summary>
@@ -47,19 +59,29 @@ internal sealed record ZoneLinks(ImmutableDictionary<(string, string), double> C
     /// <param name="people">Expected in the conference.</param>
     /// <param name="zones">Where they are.</param>
     /// <param name="rooms">All that are placed, each with the zone of its node.</param>
-    public string? Overloaded(string zone, int people, PeopleByZone zones, IEnumerable<(string Zone, MediaRoom Room)> rooms)
+    public string? Overloaded(
+        string zone,
+        int people,
+        PeopleByZone zones,
+        IEnumerable<(string Zone, MediaRoom Room)> rooms
+    )
     {
         foreach (var other in zones.Counts.Keys)
         {
-            if (other == zone || !Capacities.ContainsKey(Key(zone, other))) continue;
-            if (Overloaded((zone, other), Carried((zone, other), rooms) + Mbit(people, zones, other)) is { } rejection) return rejection;
+            if (other == zone || !Capacities.ContainsKey(Key(zone, other)))
+                continue;
+            if (Overloaded((zone, other), Carried((zone, other), rooms) + Mbit(people, zones, other)) is { } rejection)
+                return rejection;
         }
         return null;
     }
 
     /// <summary>The one name of the link between two zones.</summary>
-    public static (string, string) Key(string one, string other) => string.CompareOrdinal(one, other) < 0 ? (one, other) : (other, one);
+    public static (string, string) Key(string one, string other) =>
+        string.CompareOrdinal(one, other) < 0 ? (one, other) : (other, one);
 
     private static double Across(string zone, Func<string, double> mbitWith, (string One, string Other) link) =>
-        zone == link.One ? mbitWith(link.Other) : zone == link.Other ? mbitWith(link.One) : 0;
+        zone == link.One ? mbitWith(link.Other)
+        : zone == link.Other ? mbitWith(link.One)
+        : 0;
 }

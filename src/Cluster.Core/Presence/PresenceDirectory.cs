@@ -22,13 +22,16 @@ internal sealed class PresenceDirectory
     /// <returns>Users who are connected now and were not before.</returns>
     public IReadOnlyList<string> Announced(UniqueAddress node, long version, IEnumerable<string> users, TimeSpan now)
     {
-        if (_nodes.TryGetValue(node, out var known) && known.Version > version) return [];
+        if (_nodes.TryGetValue(node, out var known) && known.Version > version)
+            return [];
         var after = users.ToHashSet(StringComparer.Ordinal);
         var come = after.Where(user => !IsOnline(user)).ToList();
         // Also when it has nobody left: an announcement of before that comes late is known by the version.
         _nodes[node] = new Holding(version, after, now);
-        foreach (var user in after) _lost.Remove(user);
-        if (known is not null) Lose(known.Users, now);
+        foreach (var user in after)
+            _lost.Remove(user);
+        if (known is not null)
+            Lose(known.Users, now);
         return come;
     }
 
@@ -42,19 +45,22 @@ internal sealed class PresenceDirectory
             Lose(holding.Users, now);
         }
         var gone = _lost.Where(l => now - l.Value >= Grace).Select(l => l.Key).ToList();
-        foreach (var user in gone) _lost.Remove(user);
+        foreach (var user in gone)
+            _lost.Remove(user);
         return gone;
     }
 
     public bool IsOnline(string user) => _lost.ContainsKey(user) || _nodes.Values.Any(n => n.Users.Contains(user));
 
     /// <summary>Nodes that hold a user connected.</summary>
-    public IEnumerable<UniqueAddress> NodesOf(string user) => _nodes.Where(n => n.Value.Users.Contains(user)).Select(n => n.Key);
+    public IEnumerable<UniqueAddress> NodesOf(string user) =>
+        _nodes.Where(n => n.Value.Users.Contains(user)).Select(n => n.Key);
 
     private void Lose(IEnumerable<string> users, TimeSpan now)
     {
         foreach (var user in users)
-            if (!_nodes.Values.Any(n => n.Users.Contains(user))) _lost[user] = now;
+            if (!_nodes.Values.Any(n => n.Users.Contains(user)))
+                _lost[user] = now;
     }
 
     private sealed record Holding(long Version, HashSet<string> Users, TimeSpan At);

@@ -17,10 +17,18 @@ internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : Regi
 
     public override IReadOnlyList<WireType> WireTypes => PresenceWire.Types;
 
-    public override async Task<ProbeFailure?> ProbeAsync() => Plan is null || WithoutHosts is not null
-        ? null
-        : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
+    public override async Task<ProbeFailure?> ProbeAsync() =>
+        Plan is null || WithoutHosts is not null
+            ? null
+            : await HostException.ProbeAsync(host.PresenceOfAsync([Node.Name])).ConfigureAwait(false);
 
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan) =>
-        PresenceRegion.StartAsync(context.System, plan, new PresenceStore(Node.Store), Node.Clock, ShardRegions.NewPlacement(Node), Node.IsParticipant);
+        PresenceRegion.StartAsync(
+            context.System,
+            plan,
+            new PresenceStore(Node.Store),
+            Node.Clock,
+            ShardRegions.NewPlacement(Node),
+            Node.IsParticipant
+        );
 }

@@ -17,12 +17,16 @@ internal sealed class PresenceHoldings
         var bucket = PresenceRegion.BucketOf(user);
         lock (_lock)
         {
-            if (!_held.TryGetValue(bucket, out var users)) users = _held[bucket] = new SortedDictionary<string, int>(StringComparer.Ordinal);
+            if (!_held.TryGetValue(bucket, out var users))
+                users = _held[bucket] = new SortedDictionary<string, int>(StringComparer.Ordinal);
             var count = users.GetValueOrDefault(user) + by;
-            if (count > 0) users[user] = count;
-            else users.Remove(user);
+            if (count > 0)
+                users[user] = count;
+            else
+                users.Remove(user);
             // Another session of a user who is here already is no news.
-            if (by > 0 ? count == 1 : count == 0) _changed.Add(bucket);
+            if (by > 0 ? count == 1 : count == 0)
+                _changed.Add(bucket);
         }
     }
 
@@ -35,12 +39,15 @@ internal sealed class PresenceHoldings
             {
                 _nextRepeat = now + (PresenceDirectory.SilenceMax / 3);
                 foreach (var (bucket, users) in _held)
-                    if (users.Count > 0) _changed.Add(bucket);
+                    if (users.Count > 0)
+                        _changed.Add(bucket);
             }
-            if (_changed.Count == 0) return [];
+            if (_changed.Count == 0)
+                return [];
             var news = _changed.Order(StringComparer.Ordinal).Select(bucket => Of(bucket, self)).ToList();
             foreach (var bucket in _changed)
-                if (_held[bucket].Count == 0) _held.Remove(bucket);
+                if (_held[bucket].Count == 0)
+                    _held.Remove(bucket);
             _changed.Clear();
             return news;
         }
@@ -49,8 +56,10 @@ internal sealed class PresenceHoldings
     /// <summary>What is held of one bucket, perhaps nobody.</summary>
     public PresenceAnnouncement Answer(string bucket, UniqueAddress self)
     {
-        lock (_lock) return Of(bucket, self);
+        lock (_lock)
+            return Of(bucket, self);
     }
 
-    private PresenceAnnouncement Of(string bucket, UniqueAddress self) => new(bucket, self, ++_version, _held.TryGetValue(bucket, out var users) ? [.. users.Keys] : []);
+    private PresenceAnnouncement Of(string bucket, UniqueAddress self) =>
+        new(bucket, self, ++_version, _held.TryGetValue(bucket, out var users) ? [.. users.Keys] : []);
 }

@@ -18,7 +18,10 @@ internal sealed class PresenceHost : IPresenceHost
     public PresenceHost(EntityHost entities)
     {
         _entities = entities;
-        _reads = new ReadAnnouncer(() => OtherNodes(), (address, news) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(news));
+        _reads = new ReadAnnouncer(
+            () => OtherNodes(),
+            (address, news) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(news)
+        );
         entities.Ticked += Announce;
     }
 
@@ -44,7 +47,8 @@ internal sealed class PresenceHost : IPresenceHost
     public void AnnounceRead(IReadOnlyList<ReadMark> marks)
     {
         _reads.Announce(marks);
-        foreach (var mark in marks) MarkedRead?.Invoke(mark);
+        foreach (var mark in marks)
+            MarkedRead?.Invoke(mark);
     }
 
     /// <summary>Reaches the nodes on which a user has connections. It may get lost.</summary>
@@ -56,7 +60,8 @@ internal sealed class PresenceHost : IPresenceHost
 
     public async Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users)
     {
-        if (users.Count == 1) return await AskAsync(PresenceRegion.BucketOf(users.First()), users).ConfigureAwait(false);
+        if (users.Count == 1)
+            return await AskAsync(PresenceRegion.BucketOf(users.First()), users).ConfigureAwait(false);
         var asked = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf, AskAsync);
         var answers = await Task.WhenAll(asked).ConfigureAwait(false);
         return [.. answers.SelectMany(people => people).OrderBy(person => person.User, StringComparer.Ordinal)];
@@ -87,7 +92,8 @@ internal sealed class PresenceHost : IPresenceHost
                 Noticed?.Invoke(notice.User);
                 return true;
             case ReadNews read:
-                foreach (var mark in read.Marks) MarkedRead?.Invoke(mark);
+                foreach (var mark in read.Marks)
+                    MarkedRead?.Invoke(mark);
                 return true;
             case PresenceAnswer answer:
                 _entities.Calls.Answered(answer.Number, answer.People);
@@ -96,7 +102,8 @@ internal sealed class PresenceHost : IPresenceHost
                 _watches.News(news);
                 return true;
             case PresenceRequest request:
-                if (_entities.Regions.Inbox is not null) sender.Tell(_holdings.Answer(request.Bucket, _self!));
+                if (_entities.Regions.Inbox is not null)
+                    sender.Tell(_holdings.Answer(request.Bucket, _self!));
                 return true;
             default:
                 return false;
@@ -119,16 +126,23 @@ internal sealed class PresenceHost : IPresenceHost
     {
         var number = _entities.Calls.NextNumber();
         return _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(
-            Region, bucket, number, new PresenceQuestion(bucket, number, [.. users]));
+            Region,
+            bucket,
+            number,
+            new PresenceQuestion(bucket, number, [.. users])
+        );
     }
 
     private void Announce(long nowMs)
     {
         var now = TimeSpan.FromMilliseconds(nowMs);
         _reads.Tick(now);
-        if (Region.Actor is null) return;
-        foreach (var held in _holdings.News(_self!, now)) Tell(held);
-        foreach (var watch in _watches.Due(now)) Tell(watch);
+        if (Region.Actor is null)
+            return;
+        foreach (var held in _holdings.News(_self!, now))
+            Tell(held);
+        foreach (var watch in _watches.Due(now))
+            Tell(watch);
     }
 
     private void Tell(object message) => _entities.Regions.Tell(Region, message);

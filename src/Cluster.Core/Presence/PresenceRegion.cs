@@ -25,8 +25,13 @@ internal static class PresenceRegion
 
     /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
     public static Task<IActorRef> StartAsync(
-        ActorSystem system, RegionPlan plan, PresenceStore store, TimeProvider clock, IShardAllocationStrategy? placement = null,
-        Func<Member, bool>? mayHoldUsers = null) =>
+        ActorSystem system,
+        RegionPlan plan,
+        PresenceStore store,
+        TimeProvider clock,
+        IShardAllocationStrategy? placement = null,
+        Func<Member, bool>? mayHoldUsers = null
+    ) =>
         ShardRegions.StartAsync(
             system,
             plan,
@@ -34,10 +39,12 @@ internal static class PresenceRegion
             HashCodeMessageExtractor.Create(Shards, message => (message as IPresenceMessage)?.Bucket),
             PassivateAfter,
             StopBucket.Instance,
-            placement);
+            placement
+        );
 
     /// <summary>The bucket of a user.</summary>
-    public static string BucketOf(string user) => ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);
+    public static string BucketOf(string user) =>
+        ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Whom to ask on a node.</summary>
     public static string HolderOn(Address node) => HolderOn(node.ToString());

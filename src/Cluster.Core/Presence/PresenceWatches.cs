@@ -23,19 +23,27 @@ internal sealed class PresenceWatches
         lock (_lock) // Also while it is told, or newer news would come first.
         {
             if (_listeners.Remove(listener, out var before))
-                foreach (var user in before) Remove(listener, user);
-            if (users.Count > 0) _listeners[listener] = users;
+                foreach (var user in before)
+                    Remove(listener, user);
+            if (users.Count > 0)
+                _listeners[listener] = users;
             foreach (var user in users)
             {
                 var bucket = PresenceRegion.BucketOf(user);
-                if (!_people.TryGetValue(user, out var watched)) _people[user] = watched = new Watched();
-                if (!_buckets.TryGetValue(bucket, out var all)) _buckets[bucket] = all = new Bucket();
-                if (all.Users.Add(user)) all.RenewedAt = null;
+                if (!_people.TryGetValue(user, out var watched))
+                    _people[user] = watched = new Watched();
+                if (!_buckets.TryGetValue(bucket, out var all))
+                    _buckets[bucket] = all = new Bucket();
+                if (all.Users.Add(user))
+                    all.RenewedAt = null;
                 watched.By.Add(listener);
-                if (watched.Last is { } last) known.Add(last);
-                else all.AllIn = 0;
+                if (watched.Last is { } last)
+                    known.Add(last);
+                else
+                    all.AllIn = 0;
             }
-            if (known.Count > 0) listener.PresenceChanged(known);
+            if (known.Count > 0)
+                listener.PresenceChanged(known);
         }
     }
 
@@ -47,13 +55,15 @@ internal sealed class PresenceWatches
             List<PresenceWatch> due = [];
             foreach (var (name, bucket) in _buckets)
             {
-                if (bucket.RenewedAt is { } at && now - at < RenewEvery) continue;
+                if (bucket.RenewedAt is { } at && now - at < RenewEvery)
+                    continue;
                 bucket.RenewedAt = now;
                 due.Add(new PresenceWatch(name, bucket.AllIn > 0 ? bucket.Life : 0, [.. bucket.Users]));
                 bucket.AllIn = bucket.AllIn > 0 ? bucket.AllIn - 1 : AllEvery;
             }
             foreach (var watch in due)
-                if (watch.Users.Count == 0) _buckets.Remove(watch.Bucket);
+                if (watch.Users.Count == 0)
+                    _buckets.Remove(watch.Bucket);
             return due;
         }
     }
@@ -64,12 +74,14 @@ internal sealed class PresenceWatches
         Dictionary<IPresenceListener, List<PersonPresence>> told = [];
         lock (_lock)
         {
-            if (!_buckets.TryGetValue(news.Bucket, out var bucket)) return;
+            if (!_buckets.TryGetValue(news.Bucket, out var bucket))
+                return;
             var isNewBucket = bucket.Life != news.Life && bucket.Life != 0;
             bucket.Life = news.Life;
             foreach (var person in news.People)
             {
-                if (!_people.TryGetValue(person.User, out var watched) || watched.Last == person) continue;
+                if (!_people.TryGetValue(person.User, out var watched) || watched.Last == person)
+                    continue;
                 if (isNewBucket && !person.IsOnline && watched.Last is { IsOnline: true })
                 {
                     bucket.AllIn = Math.Min(bucket.AllIn, SureAfter);
@@ -78,21 +90,26 @@ internal sealed class PresenceWatches
                 watched.Last = person;
                 foreach (var listener in watched.By)
                 {
-                    if (!told.TryGetValue(listener, out var people)) told[listener] = people = [];
+                    if (!told.TryGetValue(listener, out var people))
+                        told[listener] = people = [];
                     people.Add(person);
                 }
             }
-            foreach (var (listener, people) in told) listener.PresenceChanged(people);
+            foreach (var (listener, people) in told)
+                listener.PresenceChanged(people);
         }
     }
 
     private void Remove(IPresenceListener listener, string user)
     {
-        if (!_people.TryGetValue(user, out var watched)) return;
+        if (!_people.TryGetValue(user, out var watched))
+            return;
         watched.By.Remove(listener);
-        if (watched.By.Count > 0) return;
+        if (watched.By.Count > 0)
+            return;
         _people.Remove(user);
-        if (_buckets.TryGetValue(PresenceRegion.BucketOf(user), out var bucket) && bucket.Users.Remove(user)) bucket.RenewedAt = null;
+        if (_buckets.TryGetValue(PresenceRegion.BucketOf(user), out var bucket) && bucket.Users.Remove(user))
+            bucket.RenewedAt = null;
     }
 
     private sealed class Watched

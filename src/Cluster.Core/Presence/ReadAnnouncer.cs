@@ -35,14 +35,22 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
     public void Announce(IReadOnlyList<ReadMark> marks)
     {
         var nodes = others();
-        if (nodes.Count == 0) return;
-        foreach (var some in FrameBudget.Split([.. marks], static (ReadMark mark) => FrameBudget.OfText(mark.User.Length + mark.Room.Length)))
+        if (nodes.Count == 0)
+            return;
+        foreach (
+            var some in FrameBudget.Split([.. marks], static (ReadMark mark) =>
+                FrameBudget.OfText(mark.User.Length + mark.Room.Length)
+            )
+        )
         {
-            foreach (var node in nodes.Where(node => node.TakesNews)) send(node.Address, new ReadNews(some));
+            foreach (var node in nodes.Where(node => node.TakesNews))
+                send(node.Address, new ReadNews(some));
         }
 
-        if (nodes.All(node => node.TakesNews)) return;
-        lock (_untold) _untold.UnionWith(marks.Select(mark => mark.User));
+        if (nodes.All(node => node.TakesNews))
+            return;
+        lock (_untold)
+            _untold.UnionWith(marks.Select(mark => mark.User));
     }
 
     /// <summary>Call it several times a second.</summary>
@@ -51,7 +59,8 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
         string[] users;
         lock (_untold)
         {
-            if (_untold.Count == 0 || now < _orderAt) return;
+            if (_untold.Count == 0 || now < _orderAt)
+                return;
             _orderAt = now + ReadNews.OrderEvery;
             users = [.. _untold];
             _untold.Clear();
@@ -59,7 +68,8 @@ internal sealed class ReadAnnouncer(Func<IReadOnlyList<ClientNode>> others, Acti
 
         foreach (var node in others().Where(node => !node.TakesNews))
         {
-            foreach (var user in users) send(node.Address, new PresenceNotice(PresenceRegion.BucketOf(user), user));
+            foreach (var user in users)
+                send(node.Address, new PresenceNotice(PresenceRegion.BucketOf(user), user));
         }
     }
 }

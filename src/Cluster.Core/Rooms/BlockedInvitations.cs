@@ -35,7 +35,10 @@ internal sealed class BlockedInvitations
             FROM {members} m
             LEFT JOIN {journal} i ON i.persistence_id = m.room AND i.sequence_number = CASE WHEN m.read_to > 0 THEN m.read_to ELSE (
                 SELECT sequence_number FROM {journal}
-                WHERE persistence_id = m.room AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "field")}
+                WHERE persistence_id = m.room AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes(
+                "message",
+                "field"
+            )}
                     AND sequence_number > (SELECT max(sequence_number) - {SearchedMax} FROM {journal} WHERE persistence_id = m.room)
                 ORDER BY sequence_number DESC LIMIT 1) END
             WHERE m.user_name = @user AND m.since = 0 AND @room IN ('', m.room) AND EXISTS (SELECT 1 FROM {blocks} WHERE user_name = @user)
@@ -48,19 +51,36 @@ internal sealed class BlockedInvitations
     public async Task<List<string>> OfAsync(string user, string? room = null)
     {
         var field = new StringValue { Value = user }.ToByteArray()[1..]; // The name with its length, as any field of an event has it.
-        var invitations = await _reader.ReadAsync(
-            new StoreStatement(_invitations, ("user", user), ("field", field), ("room", room is null ? "" : RoomJournal.IdOf(room))),
-            row => (Id: row.GetString(0), Sender: SenderOf(row, user), HasBlockedMember: row.GetBoolean(3))).ConfigureAwait(false);
-        if (invitations.Count == 0) return [];
+        var invitations = await _reader
+            .ReadAsync(
+                new StoreStatement(
+                    _invitations,
+                    ("user", user),
+                    ("field", field),
+                    ("room", room is null ? "" : RoomJournal.IdOf(room))
+                ),
+                row => (Id: row.GetString(0), Sender: SenderOf(row, user), HasBlockedMember: row.GetBoolean(3))
+            )
+            .ConfigureAwait(false);
+        if (invitations.Count == 0)
+            return [];
 
         var senders = _store.Sql.List(invitations.Select(invitation => invitation.Sender).OfType<string>().Distinct());
-        var blocked = await _reader.ReadAsync(new StoreStatement(_blocked, ("user", user), ("senders", senders)), row => row.GetString(0))
+        var blocked = await _reader
+            .ReadAsync(new StoreStatement(_blocked, ("user", user), ("senders", senders)), row => row.GetString(0))
             .ConfigureAwait(false);
-        return [.. invitations.Where(one => one.Sender is null ? one.HasBlockedMember : blocked.Contains(one.Sender)).Select(one => one.Id)];
+        return
+        [
+            .. invitations
+                .Where(one => one.Sender is null ? one.HasBlockedMember : blocked.Contains(one.Sender))
+                .Select(one => one.Id),
+        ];
     }
 
     private static string? SenderOf(DbDataReader row, string user) =>
-        !row.IsDBNull(1) && RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event is var happened && happened.Invites(user)
+        !row.IsDBNull(1)
+        && RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)).Event is var happened
+        && happened.Invites(user)
             ? happened.User
             : null;
 }

@@ -22,7 +22,13 @@ public sealed record ChatMessage(string Text)
     internal SayCommand ToCommand(string user)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(ReplyTo);
-        return new SayCommand(user, Text) { Reply = ReplyTo, Type = Type, Data = CustomData.TextOf(Data), Files = [.. Files.Select(file => file.Id)] };
+        return new SayCommand(user, Text)
+        {
+            Reply = ReplyTo,
+            Type = Type,
+            Data = CustomData.TextOf(Data),
+            Files = [.. Files.Select(file => file.Id)],
+        };
     }
 }
 

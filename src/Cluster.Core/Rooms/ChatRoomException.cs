@@ -5,7 +5,12 @@ namespace ActorCluster.ChatRooms;
 /// <param name="mayHaveTakenEffect">Whether the call may have taken effect, or still may.</param>
 /// <param name="isTransient">Whether the same call may succeed later.</param>
 /// <param name="inner">What it met with.</param>
-public sealed class ChatRoomException(string message, bool mayHaveTakenEffect, bool isTransient, Exception? inner = null) : Exception(message, inner)
+public sealed class ChatRoomException(
+    string message,
+    bool mayHaveTakenEffect,
+    bool isTransient,
+    Exception? inner = null
+) : Exception(message, inner)
 {
     /// <summary>Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.</summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;

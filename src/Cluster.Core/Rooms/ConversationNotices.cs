@@ -22,14 +22,17 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
     /// <summary>The room has decided on a command, and <paramref name="head"/> is its newest event.</summary>
     public void Decided(RoomCommand command, long head)
     {
-        if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User)) _leftAt[command.User] = head;
-        else if (command is JoinCommand && _leftAt.Remove(command.User)) _mayBeHidden = true; // A join through a 0.2.1 node leaves it hidden.
+        if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
+            _leftAt[command.User] = head;
+        else if (command is JoinCommand && _leftAt.Remove(command.User))
+            _mayBeHidden = true; // A join through a 0.2.1 node leaves it hidden.
     }
 
     public void Committed(StoredEvent stored, long seq)
     {
         // A message has made its author a member. After a join command, the node that took it tells the user.
-        if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default) setup.Notice(stored.Event.User);
+        if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default)
+            setup.Notice(stored.Event.User);
         switch (stored.Event)
         {
             case CreatedEvent:
@@ -41,7 +44,8 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
                 break;
             case SaidEvent when _mayBeHidden || _leftAt.Count > 0:
                 var left = _leftAt.Where(leave => leave.Value < seq).Select(leave => leave.Key).ToList();
-                foreach (var user in left) _leftAt.Remove(user);
+                foreach (var user in left)
+                    _leftAt.Remove(user);
                 _mayBeHidden = false;
                 _ = ShowAsync(seq, left);
                 break;
@@ -58,12 +62,15 @@ internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, Jou
             hiders = await conversations.HidersAsync(room, seq).ConfigureAwait(false);
             // Lists show it by the message alone, but only until the retention deletes that.
             foreach (var user in hiders)
-                await store.WriteAsync(new StatementWork(conversations.Show(room, user, seq), CancellationToken.None)).ConfigureAwait(false);
+                await store
+                    .WriteAsync(new StatementWork(conversations.Show(room, user, seq), CancellationToken.None))
+                    .ConfigureAwait(false);
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
             // A needless notification does no harm.
         }
-        foreach (var user in hiders.Union(left)) setup.Notice(user);
+        foreach (var user in hiders.Union(left))
+            setup.Notice(user);
     }
 }

@@ -19,15 +19,19 @@ internal static class CustomData
     /// <summary>The value as it was written, without white space between its tokens.</summary>
     public static string TextOf(JsonElement? value)
     {
-        if (value is not { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given) return "";
+        if (value is not { ValueKind: not (JsonValueKind.Undefined or JsonValueKind.Null) } given)
+            return "";
         var raw = given.GetRawText();
         var compact = new StringBuilder(raw.Length);
         var isInString = false;
         for (var i = 0; i < raw.Length; i++)
         {
-            if (isInString || !char.IsWhiteSpace(raw[i])) compact.Append(raw[i]);
-            if (raw[i] == '"') isInString = !isInString;
-            else if (isInString && raw[i] == '\\') compact.Append(raw[++i]);
+            if (isInString || !char.IsWhiteSpace(raw[i]))
+                compact.Append(raw[i]);
+            if (raw[i] == '"')
+                isInString = !isInString;
+            else if (isInString && raw[i] == '\\')
+                compact.Append(raw[++i]);
         }
         return compact.ToString();
     }
@@ -37,8 +41,10 @@ internal static class CustomData
     /// <summary>Writes the fields <c>type</c> and <c>data</c>, each unless it is empty.</summary>
     public static void Write(Utf8JsonWriter json, string type, string data)
     {
-        if (type.Length > 0) json.WriteString("type"u8, type);
-        if (data.Length == 0) return;
+        if (type.Length > 0)
+            json.WriteString("type"u8, type);
+        if (data.Length == 0)
+            return;
         json.WritePropertyName("data"u8);
         json.WriteRawValue(data, skipInputValidation: true);
     }
@@ -46,28 +52,44 @@ internal static class CustomData
     public static Rejection? Validate(string type, string data)
     {
         ArgumentNullException.ThrowIfNull(type);
-        if (type.Length > TypeCharactersMax) return Rejection.Invalid("type", $"type has at most {TypeCharactersMax} characters.");
-        return (type.Length == 0 ? null : Rejection.UnlessLine(type, "type")) ?? (data.Length == 0 ? null : ValidateValue(data));
+        if (type.Length > TypeCharactersMax)
+            return Rejection.Invalid("type", $"type has at most {TypeCharactersMax} characters.");
+        return (type.Length == 0 ? null : Rejection.UnlessLine(type, "type"))
+            ?? (data.Length == 0 ? null : ValidateValue(data));
     }
 
     private static Rejection? ValidateValue(string data)
     {
         var bytes = Encoding.UTF8.GetBytes(data);
         if (bytes.Length > BytesMax)
-            return new("DataTooLarge", $"data has {bytes.Length} bytes, and may have {BytesMax}; send a reference instead.") { Parameter = "data" };
+            return new(
+                "DataTooLarge",
+                $"data has {bytes.Length} bytes, and may have {BytesMax}; send a reference instead."
+            )
+            {
+                Parameter = "data",
+            };
         try
         {
             var reader = new Utf8JsonReader(bytes, new JsonReaderOptions { MaxDepth = DepthMax + 1 });
             while (reader.Read())
             {
-                if (reader is { TokenType: JsonTokenType.StartArray or JsonTokenType.StartObject, CurrentDepth: >= DepthMax }) return TooDeep;
-                if (reader.ValueIsEscaped) reader.GetString(); // Throws for half a surrogate pair, as it would in every reader of the room.
+                if (
+                    reader is
+                    { TokenType: JsonTokenType.StartArray or JsonTokenType.StartObject, CurrentDepth: >= DepthMax }
+                )
+                    return TooDeep;
+                if (reader.ValueIsEscaped)
+                    reader.GetString(); // Throws for half a surrogate pair, as it would in every reader of the room.
             }
             return null;
         }
         catch (Exception cause) when (cause is JsonException or InvalidOperationException)
         {
-            return Rejection.Invalid("data", "data has a comment, a trailing comma or half a surrogate pair; give strict JSON.");
+            return Rejection.Invalid(
+                "data",
+                "data has a comment, a trailing comma or half a surrogate pair; give strict JSON."
+            );
         }
     }
 }

@@ -53,20 +53,33 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
     /// <summary>Writes the facts that it has, as the fields of an item (docs/client-protocol.md, "Room streams").</summary>
     public void Write(Utf8JsonWriter json)
     {
-        if (Of > 0) json.WriteNumber("of"u8, Of);
-        if (Act is not null) json.WriteString("act"u8, EnumNames.Of(Act));
-        if (Whom.Length > 0) json.WriteString("whom"u8, Whom);
-        if (Title.Length > 0) json.WriteString("title"u8, Title);
-        if (Text is not null) json.WriteString("text"u8, Text);
-        if (IsSystem) json.WriteBoolean("system"u8, true);
+        if (Of > 0)
+            json.WriteNumber("of"u8, Of);
+        if (Act is not null)
+            json.WriteString("act"u8, EnumNames.Of(Act));
+        if (Whom.Length > 0)
+            json.WriteString("whom"u8, Whom);
+        if (Title.Length > 0)
+            json.WriteString("title"u8, Title);
+        if (Text is not null)
+            json.WriteString("text"u8, Text);
+        if (IsSystem)
+            json.WriteBoolean("system"u8, true);
         CustomData.Write(json, Type, Data);
-        if (Reply > 0) json.WriteNumber("reply"u8, Reply);
-        if (IsOff) json.WriteBoolean("off"u8, true);
-        if (IsDeleted) json.WriteBoolean("deleted"u8, true);
-        if (IsEdited) json.WriteBoolean("edited"u8, true);
-        if (Stream != StreamState.None) json.WriteString("stream"u8, EnumNames.Of(Stream));
-        if (Files.Count > 0) WriteFiles(json, "files");
-        if (Reactions.Count > 0) WriteReactions(json);
+        if (Reply > 0)
+            json.WriteNumber("reply"u8, Reply);
+        if (IsOff)
+            json.WriteBoolean("off"u8, true);
+        if (IsDeleted)
+            json.WriteBoolean("deleted"u8, true);
+        if (IsEdited)
+            json.WriteBoolean("edited"u8, true);
+        if (Stream != StreamState.None)
+            json.WriteString("stream"u8, EnumNames.Of(Stream));
+        if (Files.Count > 0)
+            WriteFiles(json, "files");
+        if (Reactions.Count > 0)
+            WriteReactions(json);
         OwnFields?.Invoke(json);
     }
 
@@ -91,7 +104,8 @@ internal readonly record struct EventFacts(RoomEntryKind Kind)
         foreach (var (emoji, users) in Reactions)
         {
             json.WriteStartArray(emoji);
-            foreach (var user in users) json.WriteStringValue(user);
+            foreach (var user in users)
+                json.WriteStringValue(user);
             json.WriteEndArray();
         }
         json.WriteEndObject();

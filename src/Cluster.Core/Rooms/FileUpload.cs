@@ -15,12 +15,18 @@ internal sealed record FileUpload(string Room, string User, string Name, long By
     /// <returns>Null if the user has too many files that no message names.</returns>
     /// <exception cref="UploadException">The content has another length, or broke off.</exception>
     /// <exception cref="HostException">The database or the file store has failed.</exception>
-    public async Task<RoomFile?> StoreAsync(IRoomFiles files, Stream source, CancellationToken cancel, SilenceLimit? silence = null)
+    public async Task<RoomFile?> StoreAsync(
+        IRoomFiles files,
+        Stream source,
+        CancellationToken cancel,
+        SilenceLimit? silence = null
+    )
     {
         var content = new UploadStream(source, Bytes, silence);
         var type = FileType.Of((await content.PeekAsync(FileType.HeadBytes, cancel).ConfigureAwait(false)).Span);
         var file = new RoomFile(RandomNumberGenerator.GetHexString(32, lowercase: true), Name, type, Bytes);
-        if (!await files.BeginAsync(file, Room, User).ConfigureAwait(false)) return null;
+        if (!await files.BeginAsync(file, Room, User).ConfigureAwait(false))
+            return null;
         try
         {
             await files.WriteAsync(file, content, cancel).ConfigureAwait(false);

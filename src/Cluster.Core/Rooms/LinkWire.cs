@@ -16,16 +16,28 @@ internal static class LinkWire
         WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
         WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
         WireType.Of<DraftChanged, Wire.RoomDraft>("room.draft.v1", Wire.RoomDraft.Parser, ToWire, From),
-        WireType.Of<DraftWanted, Wire.RoomDraft>("room.draft-wanted.v1", Wire.RoomDraft.Parser,
-            wanted => new() { Room = wanted.Key, Of = wanted.Of }, wire => new(wire.Room, wire.Of)),
+        WireType.Of<DraftWanted, Wire.RoomDraft>(
+            "room.draft-wanted.v1",
+            Wire.RoomDraft.Parser,
+            wanted => new() { Room = wanted.Key, Of = wanted.Of },
+            wire => new(wire.Room, wire.Of)
+        ),
         WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
         WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
         WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
         WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
-        WireType.Of<LocateEntity, Wire.RoomNamed>("room.locate.v1", Wire.RoomNamed.Parser,
-            locate => new() { Room = locate.Key }, wire => new(wire.Room)),
-        WireType.Of<EntityLocated, Wire.RoomNamed>("room.here.v1", Wire.RoomNamed.Parser,
-            here => new() { Room = here.Key }, wire => new(wire.Room)),
+        WireType.Of<LocateEntity, Wire.RoomNamed>(
+            "room.locate.v1",
+            Wire.RoomNamed.Parser,
+            locate => new() { Room = locate.Key },
+            wire => new(wire.Room)
+        ),
+        WireType.Of<EntityLocated, Wire.RoomNamed>(
+            "room.here.v1",
+            Wire.RoomNamed.Parser,
+            here => new() { Room = here.Key },
+            wire => new(wire.Room)
+        ),
     ];
 
     private static Wire.RoomMail ToWire(EntityBatch mail)
@@ -33,21 +45,26 @@ internal static class LinkWire
         var wire = new Wire.RoomMail { Number = mail.Number, Items = { Capacity = mail.Items.Count } };
         foreach (var item in mail.Items)
         {
-            wire.Items.Add(item switch
-            {
-                EntityEvents news => new Wire.RoomMail.Types.Item { News = (Wire.RoomNews)(news.Encoded ??= ToWire(news)) },
-                EntityAnswers answers => new() { Answers = ToWire(answers) },
-                EntityCall call => new() { Call = CallToWire(call) },
-                JsonQuery query => new() { Query = JsonWire.ToWire(query) },
-                EntityCallBundle calls => new() { Calls = ToWire(calls) },
-                RoomQuery question => new() { Question = ToWire(question) },
-                EntitySubscribe listen => new() { Listen = ToWire(listen) },
-                EntitySubscribed listening => new() { Listening = ToWire(listening) },
-                RoomTyping typing => new() { Typing = ToWire(typing) },
-                DraftChanged draft => new() { Draft = ToWire(draft) },
-                LocateEntity locate => new() { Locate = locate.Key },
-                _ => new() { Gone = ((SubscriptionEnded)item).Key },
-            });
+            wire.Items.Add(
+                item switch
+                {
+                    EntityEvents news => new Wire.RoomMail.Types.Item
+                    {
+                        News = (Wire.RoomNews)(news.Encoded ??= ToWire(news)),
+                    },
+                    EntityAnswers answers => new() { Answers = ToWire(answers) },
+                    EntityCall call => new() { Call = CallToWire(call) },
+                    JsonQuery query => new() { Query = JsonWire.ToWire(query) },
+                    EntityCallBundle calls => new() { Calls = ToWire(calls) },
+                    RoomQuery question => new() { Question = ToWire(question) },
+                    EntitySubscribe listen => new() { Listen = ToWire(listen) },
+                    EntitySubscribed listening => new() { Listening = ToWire(listening) },
+                    RoomTyping typing => new() { Typing = ToWire(typing) },
+                    DraftChanged draft => new() { Draft = ToWire(draft) },
+                    LocateEntity locate => new() { Locate = locate.Key },
+                    _ => new() { Gone = ((SubscriptionEnded)item).Key },
+                }
+            );
         }
         return wire;
     }
@@ -60,7 +77,8 @@ internal static class LinkWire
         {
             try
             {
-                if (From(item) is { } known) items.Add(known);
+                if (From(item) is { } known)
+                    items.Add(known);
             }
             catch (InvalidDataException)
             {
@@ -70,45 +88,64 @@ internal static class LinkWire
         return new EntityBatch(wire.Number, items);
     }
 
-    private static IWire? From(Wire.RoomMail.Types.Item item) => item switch
-    {
-        { News: { } news } => From(news),
-        { Answers: { } answers } => From(answers),
-        { Call: { } call } => CallFrom(call),
-        { Query: { } query } => JsonWire.From(query),
-        { Calls: { } calls } => From(calls),
-        { Question: { } question } => From(question),
-        { Listen: { } listen } => From(listen),
-        { Listening: { } listening } => From(listening),
-        { Typing: { } typing } => From(typing),
-        { Draft: { } draft } => From(draft),
-        { HasGone: true } => new SubscriptionEnded(item.Gone),
-        { HasLocate: true } => new LocateEntity(item.Locate),
-        _ => null,
-    };
+    private static IWire? From(Wire.RoomMail.Types.Item item) =>
+        item switch
+        {
+            { News: { } news } => From(news),
+            { Answers: { } answers } => From(answers),
+            { Call: { } call } => CallFrom(call),
+            { Query: { } query } => JsonWire.From(query),
+            { Calls: { } calls } => From(calls),
+            { Question: { } question } => From(question),
+            { Listen: { } listen } => From(listen),
+            { Listening: { } listening } => From(listening),
+            { Typing: { } typing } => From(typing),
+            { Draft: { } draft } => From(draft),
+            { HasGone: true } => new SubscriptionEnded(item.Gone),
+            { HasLocate: true } => new LocateEntity(item.Locate),
+            _ => null,
+        };
 
-    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) => new() { Calls = { bundle.Calls.Select(CallToWire) } };
+    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) =>
+        new() { Calls = { bundle.Calls.Select(CallToWire) } };
 
     private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(CallFrom)]);
 
     private static Wire.RoomCall CallToWire(EntityCall call) =>
         call is JsonCall json ? new() { Entity = JsonWire.ToWire(json) } : ToWire((RoomCall)call);
 
-    private static EntityCall CallFrom(Wire.RoomCall wire) => wire.Entity is { } json ? JsonWire.From(json) : From(wire);
+    private static EntityCall CallFrom(Wire.RoomCall wire) =>
+        wire.Entity is { } json ? JsonWire.From(json) : From(wire);
 
     private static Wire.RoomQuestion ToWire(RoomQuery question)
     {
-        var wire = new Wire.RoomQuestion { Room = question.Key, Number = question.Number, User = question.User, WithState = question.WithState };
+        var wire = new Wire.RoomQuestion
+        {
+            Room = question.Key,
+            Number = question.Number,
+            User = question.User,
+            WithState = question.WithState,
+        };
         wire.Own = question.Part.IsOwn;
-        if (question.Part.After is { } after) wire.After = after;
+        if (question.Part.After is { } after)
+            wire.After = after;
         return wire;
     }
 
     private static RoomQuery From(Wire.RoomQuestion wire) =>
-        new(wire.Room, wire.Number, wire.User, wire.WithState) { Part = new StatePart(wire.Own, wire.HasAfter ? wire.After : null) };
+        new(wire.Room, wire.Number, wire.User, wire.WithState)
+        {
+            Part = new StatePart(wire.Own, wire.HasAfter ? wire.After : null),
+        };
 
     private static Wire.RoomListen ToWire(EntitySubscribe listen) =>
-        new() { Room = listen.Key, Stop = listen.Stop, Attending = { listen.Attending }, Watching = { listen.Watching } };
+        new()
+        {
+            Room = listen.Key,
+            Stop = listen.Stop,
+            Attending = { listen.Attending },
+            Watching = { listen.Watching },
+        };
 
     private static EntitySubscribe From(Wire.RoomListen wire) =>
         new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
@@ -117,36 +154,47 @@ internal static class LinkWire
 
     private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
 
-    private static Wire.RoomDraft ToWire(DraftChanged draft) => new()
-    {
-        Room = draft.Key,
-        Of = draft.Of,
-        Head = draft.Head,
-        Version = draft.Piece.Version,
-        Keep = draft.Piece.Keep,
-        Text = draft.Piece.Text,
-        Reminder = draft.IsReminder,
-    };
+    private static Wire.RoomDraft ToWire(DraftChanged draft) =>
+        new()
+        {
+            Room = draft.Key,
+            Of = draft.Of,
+            Head = draft.Head,
+            Version = draft.Piece.Version,
+            Keep = draft.Piece.Keep,
+            Text = draft.Piece.Text,
+            Reminder = draft.IsReminder,
+        };
 
     private static DraftChanged From(Wire.RoomDraft wire) =>
-        new(wire.Room, wire.Of, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text)) { IsReminder = wire.Reminder };
+        new(wire.Room, wire.Of, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text))
+        {
+            IsReminder = wire.Reminder,
+        };
 
     private static Wire.RoomListening ToWire(EntitySubscribed listening) =>
-        new() { Room = listening.Key, Head = listening.Head, Members = listening.Count };
+        new()
+        {
+            Room = listening.Key,
+            Head = listening.Head,
+            Members = listening.Count,
+        };
 
     private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
 
     private static Wire.RoomAnswers ToWire(EntityAnswers answers)
     {
         var wire = new Wire.RoomAnswers { Items = { Capacity = answers.Items.Count } };
-        for (var i = 0; i < answers.Items.Count; i++) wire.Items.Add(ToWire(answers.Items[i]));
+        for (var i = 0; i < answers.Items.Count; i++)
+            wire.Items.Add(ToWire(answers.Items[i]));
         return wire;
     }
 
     private static EntityAnswers From(Wire.RoomAnswers wire)
     {
         var items = new EntityAnswer[wire.Items.Count];
-        for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i]);
+        for (var i = 0; i < items.Length; i++)
+            items[i] = From(wire.Items[i]);
         return new EntityAnswers(items);
     }
 
@@ -178,13 +226,19 @@ internal static class LinkWire
         return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
     }
 
-    private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer answer) => answer switch
-    {
-        { Result: RoomReply reply } => ToWire(answer.Number, reply),
-        { Result: MembershipStatus status } => ToWire(answer.Number, status),
-        { Result: JsonResult json } => new() { Number = answer.Number, Entity = JsonWire.ToWire(json) },
-        _ => new() { Number = answer.Number, Failure = (int)answer.Failure!.Kind + 1, Text = answer.Failure.Text },
-    };
+    private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer answer) =>
+        answer switch
+        {
+            { Result: RoomReply reply } => ToWire(answer.Number, reply),
+            { Result: MembershipStatus status } => ToWire(answer.Number, status),
+            { Result: JsonResult json } => new() { Number = answer.Number, Entity = JsonWire.ToWire(json) },
+            _ => new()
+            {
+                Number = answer.Number,
+                Failure = (int)answer.Failure!.Kind + 1,
+                Text = answer.Failure.Text,
+            },
+        };
 
     private static Wire.RoomAnswers.Types.Item ToWire(long number, MembershipStatus status)
     {
@@ -201,30 +255,46 @@ internal static class LinkWire
             ReadsAfterEnd = status.ReadsAfterEnd,
         };
         var state = RoomWire.ToWire(status.State);
-        if (state is { Manifest: RoomWire.UnnamedState }) wire.Conference = state.Content;
-        else wire.State = state;
+        if (state is { Manifest: RoomWire.UnnamedState })
+            wire.Conference = state.Content;
+        else
+            wire.State = state;
         return wire;
     }
 
     private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
     {
-        var wire = new Wire.RoomAnswers.Types.Item { Number = number, Refusal = (int)reply.Refusal, Seq = reply.Seq, Members = reply.Members };
+        var wire = new Wire.RoomAnswers.Types.Item
+        {
+            Number = number,
+            Refusal = (int)reply.Refusal,
+            Seq = reply.Seq,
+            Members = reply.Members,
+        };
         wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
         wire.ReadsFrom = reply.ReadsFrom;
         wire.Remark = (int)reply.Remark;
-        if (reply.Starts is { } starts) wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
-        if (reply.Since != reply.Seq) wire.Since = reply.Since;
+        if (reply.Starts is { } starts)
+            wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
+        if (reply.Since != reply.Seq)
+            wire.Since = reply.Since;
         return wire;
     }
 
     private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire) =>
-        wire.Failure > 0 ? EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
+        wire.Failure > 0
+            ? EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text))
         : wire.Entity is { } json ? new EntityAnswer(wire.Number, JsonWire.From(json))
         : wire.IsStanding ? new EntityAnswer(wire.Number, StandingFrom(wire))
         : new EntityAnswer(wire.Number, ReplyFrom(wire));
 
     private static MembershipStatus StandingFrom(Wire.RoomAnswers.Types.Item wire) =>
-        new(wire.Seq, wire.Head, wire.Members, RoomWire.StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
+        new(
+            wire.Seq,
+            wire.Head,
+            wire.Members,
+            RoomWire.StateFrom(wire.State, wire.HasConference ? wire.Conference : null)
+        )
         {
             ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
             IsClosed = wire.Closed,
@@ -232,30 +302,43 @@ internal static class LinkWire
             ReadsAfterEnd = wire.ReadsAfterEnd,
         };
 
-    private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) => new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
-    {
-        Head = wire.Head == 0 ? wire.Seq : wire.Head,
-        Since = wire.HasSince ? wire.Since : wire.Seq,
-        ReadsFrom = wire.ReadsFrom,
-        Remark = (ReplyRemark)wire.Remark,
-        Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
-    };
+    private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) =>
+        new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
+        {
+            Head = wire.Head == 0 ? wire.Seq : wire.Head,
+            Since = wire.HasSince ? wire.Since : wire.Seq,
+            ReadsFrom = wire.ReadsFrom,
+            Remark = (ReplyRemark)wire.Remark,
+            Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
+        };
 
     private static Wire.RoomNews ToWire(EntityEvents news)
     {
-        var wire = new Wire.RoomNews { Room = news.Key, First = news.Items[0].Seq, Items = { Capacity = news.Items.Count } };
-        for (var i = 0; i < news.Items.Count; i++) wire.Items.Add(ToWire(news.Items[i]));
+        var wire = new Wire.RoomNews
+        {
+            Room = news.Key,
+            First = news.Items[0].Seq,
+            Items = { Capacity = news.Items.Count },
+        };
+        for (var i = 0; i < news.Items.Count; i++)
+            wire.Items.Add(ToWire(news.Items[i]));
         return wire;
     }
 
-    private static Wire.RoomNews.Types.Item ToWire(EntityItem item) => item is RoomItem { Event: var happened, MembersAfter: var members }
-        ? new() { Manifest = RoomWire.ManifestOf(happened), Event = RoomWire.ToWire(happened, item.AtUnixMs, members) }
-        : new() { Entity = JsonWire.ToWire((JsonItem)item) };
+    private static Wire.RoomNews.Types.Item ToWire(EntityItem item) =>
+        item is RoomItem { Event: var happened, MembersAfter: var members }
+            ? new()
+            {
+                Manifest = RoomWire.ManifestOf(happened),
+                Event = RoomWire.ToWire(happened, item.AtUnixMs, members),
+            }
+            : new() { Entity = JsonWire.ToWire((JsonItem)item) };
 
     private static EntityEvents From(Wire.RoomNews wire)
     {
         var items = new EntityItem[wire.Items.Count];
-        for (var i = 0; i < items.Length; i++) items[i] = From(wire.Items[i], wire.First + i);
+        for (var i = 0; i < items.Length; i++)
+            items[i] = From(wire.Items[i], wire.First + i);
         return new EntityEvents(wire.Room, items);
     }
 

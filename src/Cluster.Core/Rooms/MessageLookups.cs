@@ -24,7 +24,8 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
 
     public bool TryAdd(RoomCall call, IActorRef caller)
     {
-        if (_waiting.Count >= WaitingMax) return false;
+        if (_waiting.Count >= WaitingMax)
+            return false;
         _waiting.Enqueue((call, caller));
         return true;
     }
@@ -32,9 +33,11 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
     /// <summary>Begins the next lookup, if it is its turn. The actor gets a <see cref="Found"/>.</summary>
     public void ReadNext(long committed)
     {
-        if (_isReading || committed < DecidedAt || !_waiting.TryPeek(out var next)) return;
+        if (_isReading || committed < DecidedAt || !_waiting.TryPeek(out var next))
+            return;
         _isReading = true;
-        ReadAsync(next.Call.Command).PipeTo(actor, actor, failure: cause => new Found(next.Call.Command) { Cause = cause });
+        ReadAsync(next.Call.Command)
+            .PipeTo(actor, actor, failure: cause => new Found(next.Call.Command) { Cause = cause });
     }
 
     /// <summary>Takes out the oldest call, which a <see cref="Found"/> belongs to.</summary>
@@ -47,17 +50,27 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
     private async Task<Found> ReadAsync(RoomCommand command)
     {
         if (command is SayCommand say)
-            return new Found(say with { Found = await journal.Files.WaitingAsync(room, say.User, say.Files).ConfigureAwait(false) });
+            return new Found(
+                say with
+                {
+                    Found = await journal.Files.WaitingAsync(room, say.User, say.Files).ConfigureAwait(false),
+                }
+            );
         var change = (ChangeCommand)command;
         var row = await journal.FindAsync(room, change.Of).ConfigureAwait(false);
         change = change with { Original = row?.Event as SaidEvent };
-        return new Found(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change) { Message = row };
+        return new Found(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change)
+        {
+            Message = row,
+        };
     }
 
     private async Task<EndStreamCommand> WithDraftAsync(EndStreamCommand end)
     {
-        if (await journal.Drafts.FindAsync(room, end.Of).ConfigureAwait(false) is [var draft]) end = end with { Draft = draft };
-        if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 }) return end;
+        if (await journal.Drafts.FindAsync(room, end.Of).ConfigureAwait(false) is [var draft])
+            end = end with { Draft = draft };
+        if (end is not { How: ChatRooms.StreamState.Stopped, Original.Reply: > 0 })
+            return end;
         var question = await journal.FindAsync(room, end.Original.Reply).ConfigureAwait(false);
         return end with { Asker = (question?.Event as SaidEvent)?.User };
     }

@@ -26,18 +26,24 @@ internal sealed class RecentErasures
         Interlocked.Increment(ref _count);
     }
 
-    public void Expire() => ImmutableInterlocked.Update(ref _erasedAt, static known => known.RemoveRange(
-        known.Where(erased => Stopwatch.GetElapsedTime(erased.Value) > s_keptFor).Select(erased => erased.Key)));
+    public void Expire() =>
+        ImmutableInterlocked.Update(ref _erasedAt, static known =>
+            known.RemoveRange(
+                known.Where(erased => Stopwatch.GetElapsedTime(erased.Value) > s_keptFor).Select(erased => erased.Key)
+            )
+        );
 
     /// <summary>Whether an erasure may have changed the item's row.</summary>
-    public bool Concern(RoomItem item) => item.Event switch
-    {
-        SaidEvent said => Has(said.User) || said.Reactions.Any(reaction => reaction.Users.Any(Has)),
-        EditedEvent or ReactedEvent or CreatedEvent or ManagedEvent => Has(item.Event.User),
-        _ => false,
-    };
+    public bool Concern(RoomItem item) =>
+        item.Event switch
+        {
+            SaidEvent said => Has(said.User) || said.Reactions.Any(reaction => reaction.Users.Any(Has)),
+            EditedEvent or ReactedEvent or CreatedEvent or ManagedEvent => Has(item.Event.User),
+            _ => false,
+        };
 
-    public bool ConcernAny(IReadOnlyList<EntityItem> items) => !Volatile.Read(ref _erasedAt).IsEmpty && items.Cast<RoomItem>().Any(Concern);
+    public bool ConcernAny(IReadOnlyList<EntityItem> items) =>
+        !Volatile.Read(ref _erasedAt).IsEmpty && items.Cast<RoomItem>().Any(Concern);
 
     private bool Has(string user) => Volatile.Read(ref _erasedAt).ContainsKey(user);
 }

@@ -19,13 +19,23 @@ internal sealed record Rejection(string Code, string Message)
     /// <inheritdoc cref="ChatRooms.RoomReply.Starts" />
     public DateTimeOffset? Starts { get; init; }
 
-    public static Rejection Invalid(string parameter, string message) => new(BadCommand, message) { Parameter = parameter };
+    public static Rejection Invalid(string parameter, string message) =>
+        new(BadCommand, message) { Parameter = parameter };
 
-    public static Rejection OutOfRange(string parameter, string message) => Invalid(parameter, message) with { IsOutOfRange = true };
+    public static Rejection OutOfRange(string parameter, string message) =>
+        Invalid(parameter, message) with
+        {
+            IsOutOfRange = true,
+        };
 
     /// <summary>For a title, topic or status: databases take no control characters.</summary>
-    public static Rejection? UnlessLine(string text, string parameter) => UnlessText(text, parameter)
-        ?? (ChatNames.IsLine(text) ? null : Invalid(parameter, $"The {parameter} has a control character; give one without."));
+    public static Rejection? UnlessLine(string text, string parameter) =>
+        UnlessText(text, parameter)
+        ?? (
+            ChatNames.IsLine(text)
+                ? null
+                : Invalid(parameter, $"The {parameter} has a control character; give one without.")
+        );
 
     /// <summary>For the position of a page: PostgreSQL takes no U+0000 in a text.</summary>
     public static Rejection? UnlessCursor(string cursor, string parameter) =>
@@ -39,7 +49,10 @@ internal sealed record Rejection(string Code, string Message)
     {
         ArgumentNullException.ThrowIfNull(text, parameter);
         return ChatNames.HasHalfPair(text)
-            ? Invalid(parameter, $"The {parameter} has half a surrogate pair, which is no character; split text only between characters.")
+            ? Invalid(
+                parameter,
+                $"The {parameter} has half a surrogate pair, which is no character; split text only between characters."
+            )
             : null;
     }
 }

@@ -14,16 +14,21 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
 
     /// <summary>After a join that succeeded.</summary>
     public static RoomAccess Of(string room, RoomReply joined) =>
-        new(joined.Since, Math.Max(FirstOf(RoomKey.KindOf(room), joined.Since), joined.ReadsFrom), Math.Max(joined.Head, joined.Since));
+        new(
+            joined.Since,
+            Math.Max(FirstOf(RoomKey.KindOf(room), joined.Since), joined.ReadsFrom),
+            Math.Max(joined.Head, joined.Since)
+        );
 
     /// <summary>For messages, by a row of the user's own list, which does not say when a conference admitted the user.</summary>
     /// <remarks>A conversation has messages from before the membership only if an earlier owner of the id was erased.</remarks>
-    public static RoomAccess Of(OwnRoom own) => RoomKey.KindOf(own.Room) switch
-    {
-        var kind when RoomTraits.Of(kind).HasAttendance => default,
-        RoomKind.Direct => new(own.Since, own.Since, own.Head),
-        var kind => new(own.Since, FirstOf(kind, own.Since), own.Head),
-    };
+    public static RoomAccess Of(OwnRoom own) =>
+        RoomKey.KindOf(own.Room) switch
+        {
+            var kind when RoomTraits.Of(kind).HasAttendance => default,
+            RoomKind.Direct => new(own.Since, own.Since, own.Head),
+            var kind => new(own.Since, FirstOf(kind, own.Since), own.Head),
+        };
 
     /// <summary>For what came before a leave. If the membership had ended already, only a room that anybody may join shows it.</summary>
     /// <param name="room">Its key.</param>
@@ -38,7 +43,8 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
     public static long FirstOf(RoomKind kind, long since) => kind == RoomKind.Private ? since : 1;
 
     /// <summary>Both users of a conversation may upload before it exists, since its first message may carry a file.</summary>
-    public static bool MayUpload(string room, string user, MembershipStatus status) => status.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
+    public static bool MayUpload(string room, string user, MembershipStatus status) =>
+        status.JoinedSeq > 0 || RoomKey.IsConversationOf(room, user);
 
     public bool Covers(long seq) => IsMember && seq >= From && seq <= Head;
 
@@ -47,7 +53,13 @@ internal readonly record struct RoomAccess(long Since, long From, long Head)
 
     /// <summary>An item as the user sees it: without the new text of a message that the user may not read.</summary>
     public RoomItem Shown(RoomItem item) =>
-        item.Event is EditedEvent edited && edited.Of < From ? item with { Event = edited.WithoutContent(), Encoded = null } : item;
+        item.Event is EditedEvent edited && edited.Of < From
+            ? item with
+            {
+                Event = edited.WithoutContent(),
+                Encoded = null,
+            }
+            : item;
 
     /// <summary>Whether an item ends this membership. It is the last one that the user gets.</summary>
     public bool EndsWith(RoomItem item, string user) => item.Seq > Since && item.Event.EndsMembershipOf(user);

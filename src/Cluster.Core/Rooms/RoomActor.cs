@@ -21,9 +21,7 @@ internal abstract class RoomActor : EntityActor
     /// <param name="setup">What all rooms of this node share.</param>
     /// <param name="rules">Those of its kind, empty.</param>
     protected RoomActor(string room, RoomOwnerSetup setup, IRoomRules rules)
-        : this(room, setup, new RoomMemory(rules))
-    {
-    }
+        : this(room, setup, new RoomMemory(rules)) { }
 
     private RoomActor(string room, RoomOwnerSetup setup, RoomMemory memory)
         : base(room, RoomJournal.IdOf(room), setup.Entities, memory)
@@ -76,7 +74,8 @@ internal abstract class RoomActor : EntityActor
         _retiredAt = SnapshotSeq;
 
         // Most rooms save their snapshot when they stop. Events that are too old are left to RoomExpiry, which needs no query here.
-        if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows) Retire(SnapshotSeq);
+        if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows)
+            Retire(SnapshotSeq);
     }
 
     protected sealed override void OnCommitted(JournalEvent stored, long seq)
@@ -85,12 +84,15 @@ internal abstract class RoomActor : EntityActor
         _committedMembers = committed.Members!.Value;
         foreach (var change in committed.Changes)
         {
-            if (change.User.Length > 0 && change.User != committed.Event.User) _setup.Notice(change.User);
-            foreach (var user in change.Affected ?? []) _setup.Notice(user);
+            if (change.User.Length > 0 && change.User != committed.Event.User)
+                _setup.Notice(change.User);
+            foreach (var user in change.Affected ?? [])
+                _setup.Notice(user);
         }
 
         _conversation?.Committed(committed, seq);
-        if (committed.Dropped.Count > 0) _ = _journal.Files.DropAsync(committed.Dropped);
+        if (committed.Dropped.Count > 0)
+            _ = _journal.Files.DropAsync(committed.Dropped);
         _lookups?.ReadNext(seq);
     }
 
@@ -103,13 +105,15 @@ internal abstract class RoomActor : EntityActor
     /// <summary>Lets the room do something of its own accord.</summary>
     protected void Act(RoomCommand command, StoredEvent? message = null)
     {
-        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored) Write(WithRows(stored, _memory.Head, message));
+        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored)
+            Write(WithRows(stored, _memory.Head, message));
     }
 
     /// <summary>The same, once the message is looked up. It may come to nothing.</summary>
     protected void ActOnMessage(ChangeCommand change)
     {
-        if (_lookups?.Has(change) != true) LookUp(new RoomCall(Key, 0, change, default, EntityCall.Unordered), ActorRefs.Nobody);
+        if (_lookups?.Has(change) != true)
+            LookUp(new RoomCall(Key, 0, change, default, EntityCall.Unordered), ActorRefs.Nobody);
     }
 
     /// <summary>Adds what only the actor knows to a command that was looked up.</summary>
@@ -130,7 +134,8 @@ internal abstract class RoomActor : EntityActor
 
     private void Take(MessageLookups.Found found)
     {
-        if (_lookups is null || !_lookups.TryTake(out var next)) return;
+        if (_lookups is null || !_lookups.TryTake(out var next))
+            return;
         if (found.Cause is { } cause)
         {
             Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, EntityFailure.OfStore(cause)));
@@ -138,8 +143,10 @@ internal abstract class RoomActor : EntityActor
         else
         {
             var command = WithMemory(found.Command);
-            if (next.Caller.IsNobody()) Act(command, found.Message);
-            else Take(next.Call with { Command = command }, next.Caller, found.Message);
+            if (next.Caller.IsNobody())
+                Act(command, found.Message);
+            else
+                Take(next.Call with { Command = command }, next.Caller, found.Message);
             _lookups.DecidedAt = _memory.Head;
         }
 
@@ -151,16 +158,23 @@ internal abstract class RoomActor : EntityActor
     /// <param name="message">With a change: the message's row.</param>
     private void Take(RoomCall call, IActorRef caller, StoredEvent? message = null)
     {
-        if (!Admit(call, caller)) return;
+        if (!Admit(call, caller))
+            return;
         var turn = _memory.Take(call.Command, call.Id, call.After, NowUnixMs);
         _conversation?.Decided(call.Command, _memory.Head);
         var answer = new EntityAnswer(call.Number, turn.Reply, turn.Failure);
         if (turn.Stored is { } stored)
         {
-            if (turn.Several is null) Write(WithRows(stored, _memory.Head, message));
-            else foreach (var each in turn.Several) Write(WithRows(each, _memory.Head, message: null));
+            if (turn.Several is null)
+                Write(WithRows(stored, _memory.Head, message));
+            else
+                foreach (var each in turn.Several)
+                    Write(WithRows(each, _memory.Head, message: null));
             ReplyAfterCommit(
-                caller, answer, writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent);
+                caller,
+                answer,
+                writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent
+            );
         }
         else if (turn.IsSure)
         {
@@ -176,7 +190,10 @@ internal abstract class RoomActor : EntityActor
     {
         stored = WithRoomRows(stored, seq, message);
         return _journal.Drafts.With(Key, stored.Event, seq, message?.Event) is { } draft
-            ? stored with { Beside = [.. stored.Beside, draft] }
+            ? stored with
+            {
+                Beside = [.. stored.Beside, draft],
+            }
             : stored;
     }
 
@@ -188,13 +205,23 @@ internal abstract class RoomActor : EntityActor
             var now = message with { Event = changed.Apply(said, seq), Mark = changed.RemovesText ? 0 : message.Mark };
             var rewrite = _journal.Rows.Rewrite(Key, changed.Of, now);
             return changed is DeletedEvent && said.Files.Count > 0
-                ? stored with { Beside = [rewrite, _journal.Files.Delete(Key, changed.Of)], Dropped = said.Files }
-                : stored with { Beside = [rewrite] };
+                ? stored with
+                {
+                    Beside = [rewrite, _journal.Files.Delete(Key, changed.Of)],
+                    Dropped = said.Files,
+                }
+                : stored with
+                {
+                    Beside = [rewrite],
+                };
         }
 
         var rows = _journal.Rows.With(Key, stored, seq);
         return stored.Event is SaidEvent { Files: { Count: > 0 } files }
-            ? stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] }
+                ? stored with
+                {
+                    Beside = [_journal.Files.Say(Key, seq, files), .. rows],
+                }
             : rows.Count > 0 ? stored with { Beside = rows }
             : stored;
     }
@@ -203,8 +230,10 @@ internal abstract class RoomActor : EntityActor
     private void Retire(long snapshot)
     {
         _retiredAt = snapshot;
-        if (!_setup.Retention.IsSet) return;
-        _journal.RetiredAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
+        if (!_setup.Retention.IsSet)
+            return;
+        _journal
+            .RetiredAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
             .PipeTo(Self, Self, upTo => new Retired(upTo), _ => new Retired(0));
     }
 

@@ -11,7 +11,8 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
 
     /// <inheritdoc cref="IRoomHost.MembershipAsync" path="/summary" />
     /// <exception cref="ChatRoomException">There was no answer.</exception>
-    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState, CancellationToken cancel) => Told(host.MembershipAsync(room, user, withState), isQuestion: true, cancel);
+    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState, CancellationToken cancel) =>
+        Told(host.MembershipAsync(room, user, withState), isQuestion: true, cancel);
 
     /// <summary>A page of a room's history.</summary>
     /// <exception cref="ChatRoomException">The store does not answer.</exception>
@@ -21,14 +22,23 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, 1_000);
         return await Told(host.Store.ReadAsync(room, after, limit), isQuestion: true, cancel).ConfigureAwait(false)
-            ?? throw new ChatRoomException("The history cannot be read: the database is unavailable.", mayHaveTakenEffect: false, isTransient: true);
+            ?? throw new ChatRoomException(
+                "The history cannot be read: the database is unavailable.",
+                mayHaveTakenEffect: false,
+                isTransient: true
+            );
     }
 
     /// <summary>What happens in a room behind a sequence, as it happens; null begins now.</summary>
-    public async IAsyncEnumerable<RoomItem> FollowAsync(string room, long? after, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<RoomItem> FollowAsync(
+        string room,
+        long? after,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         using var reader = new RelayReader<RoomItem>(_relays.Value, room, after);
-        await foreach (var item in reader.ReadAsync(cancel).ConfigureAwait(false)) yield return item;
+        await foreach (var item in reader.ReadAsync(cancel).ConfigureAwait(false))
+            yield return item;
     }
 
     /// <inheritdoc cref="MessageWatcher.WatchAsync" />
@@ -37,7 +47,8 @@ internal sealed class RoomCalls(IRoomHost host) : IDisposable
 
     public void Dispose()
     {
-        if (_relays.IsValueCreated) _relays.Value.Dispose();
+        if (_relays.IsValueCreated)
+            _relays.Value.Dispose();
     }
 
     /// <summary>A failure as the public API reports it.</summary>

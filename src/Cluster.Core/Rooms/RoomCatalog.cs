@@ -23,11 +23,13 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
 
     /// <summary>The room, or nothing if it does not exist.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public async Task<List<RoomInfo>> FindAsync(string room) => await DescribeAsync([RoomJournal.IdOf(room)]).ConfigureAwait(false);
+    public async Task<List<RoomInfo>> FindAsync(string room) =>
+        await DescribeAsync([RoomJournal.IdOf(room)]).ConfigureAwait(false);
 
     /// <summary>The rooms after a key, in the database's sort order.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public Task<List<RoomInfo>> ListAsync(string after, int limit) => ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes);
+    public Task<List<RoomInfo>> ListAsync(string after, int limit) =>
+        ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes);
 
     /// <summary>The same for public rooms.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
@@ -41,26 +43,33 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
         for (var step = limit; rooms.Count < limit; step = Math.Max(step, Math.Min(4 * step, StepMax)))
         {
             var ids = await IdsAsync(last, step).ConfigureAwait(false);
-            rooms.AddRange(ids.Where(id => prefixes.Any(prefix => Has(id, prefix)) && !Has(id, RoomJournal.ProbePrefix)));
-            if (ids.Count < step) break;
+            rooms.AddRange(
+                ids.Where(id => prefixes.Any(prefix => Has(id, prefix)) && !Has(id, RoomJournal.ProbePrefix))
+            );
+            if (ids.Count < step)
+                break;
             last = ids[^1];
         }
         return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
     }
 
     /// <summary>Steps through the index, so long histories cost nothing. The application's own persistent actors are among them.</summary>
-    private Task<List<string>> IdsAsync(string after, int limit) => reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            WITH RECURSIVE ids(id, number) AS (
-                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
-                UNION ALL
-                SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
-                FROM ids WHERE id < {End} AND number < @limit)
-            SELECT id FROM ids WHERE id < {End} ORDER BY number
-            """,
-            ("after", after), ("limit", limit)),
-        row => row.GetString(0));
+    private Task<List<string>> IdsAsync(string after, int limit) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"""
+                WITH RECURSIVE ids(id, number) AS (
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
+                    UNION ALL
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
+                    FROM ids WHERE id < {End} AND number < @limit)
+                SELECT id FROM ids WHERE id < {End} ORDER BY number
+                """,
+                ("after", after),
+                ("limit", limit)
+            ),
+            row => row.GetString(0)
+        );
 
     private async Task<List<RoomInfo>> DescribeAsync(List<string> ids)
     {
@@ -74,17 +83,22 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
             ORDER BY r.id
             """,
-            ("ids", store.Sql.List(ids)))
-        { IsLookup = true };
-        var rooms = await reader.ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
+            ("ids", store.Sql.List(ids))
+        )
         {
-            Title = row.GetString(1),
-            Topic = row.GetString(2),
-            Type = row.GetString(3),
-            DataText = row.GetString(4),
-            Members = (int)row.GetInt64(5),
-            Head = row.IsDBNull(6) ? 0 : row.GetInt64(6),
-        }).ConfigureAwait(false);
+            IsLookup = true,
+        };
+        var rooms = await reader
+            .ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
+            {
+                Title = row.GetString(1),
+                Topic = row.GetString(2),
+                Type = row.GetString(3),
+                DataText = row.GetString(4),
+                Members = (int)row.GetInt64(5),
+                Head = row.IsDBNull(6) ? 0 : row.GetInt64(6),
+            })
+            .ConfigureAwait(false);
         return rooms.FindAll(room => room.Head > 0);
     }
 }

@@ -16,7 +16,8 @@ internal sealed class RoomCodecs
 
     private RoomCodecs()
     {
-        foreach (var codec in typeof(RoomCodecs).Assembly.GetCustomAttributes<RoomCodecAttribute>()) codec.Create().Register(this);
+        foreach (var codec in typeof(RoomCodecs).Assembly.GetCustomAttributes<RoomCodecAttribute>())
+            codec.Create().Register(this);
     }
 
     public static RoomCodecs All { get; } = new();
@@ -24,7 +25,8 @@ internal sealed class RoomCodecs
     public IEnumerable<string> EventManifests => _eventsByManifest.Keys;
 
     /// <summary>What this node announces to the others: it knows the commands that need these capabilities.</summary>
-    public IEnumerable<string> Capabilities => _commands.Values.Select(codec => codec.Capability).OfType<string>().Distinct();
+    public IEnumerable<string> Capabilities =>
+        _commands.Values.Select(codec => codec.Capability).OfType<string>().Distinct();
 
     /// <param name="kind">Its number on the wire.</param>
     /// <param name="name">Its name in traces and metrics.</param>
@@ -34,7 +36,13 @@ internal sealed class RoomCodecs
     /// For a command that a released build lacks: it is rejected until all members announce this word, because a node that meets an
     /// unknown event rejects the whole room.
     /// </param>
-    public void Command<T>(int kind, string name, Func<T, Wire.RoomCall> write, Func<Wire.RoomCall, T> read, string? capability = null)
+    public void Command<T>(
+        int kind,
+        string name,
+        Func<T, Wire.RoomCall> write,
+        Func<Wire.RoomCall, T> read,
+        string? capability = null
+    )
         where T : RoomCommand
     {
         var codec = new CommandCodec(kind, name, capability, command => write((T)command), read);
@@ -58,26 +66,46 @@ internal sealed class RoomCodecs
         _statesByManifest.Add(manifest, codec);
     }
 
-    public CommandCodec Of(RoomCommand command) => _commands.GetValueOrDefault(command.GetType()) ?? throw Unregistered(command);
+    public CommandCodec Of(RoomCommand command) =>
+        _commands.GetValueOrDefault(command.GetType()) ?? throw Unregistered(command);
 
-    public EventCodec Of(RoomEvent happened) => _events.GetValueOrDefault(happened.GetType()) ?? throw Unregistered(happened);
+    public EventCodec Of(RoomEvent happened) =>
+        _events.GetValueOrDefault(happened.GetType()) ?? throw Unregistered(happened);
 
     public StateCodec Of(IRoomState state) => _states.GetValueOrDefault(state.GetType()) ?? throw Unregistered(state);
 
-    public CommandCodec OfCommand(int kind) => _commandsByKind.GetValueOrDefault(kind) ?? throw OfALaterRelease($"command {kind}");
+    public CommandCodec OfCommand(int kind) =>
+        _commandsByKind.GetValueOrDefault(kind) ?? throw OfALaterRelease($"command {kind}");
 
-    public EventCodec OfEvent(string manifest) => _eventsByManifest.GetValueOrDefault(manifest) ?? throw OfALaterRelease($"event '{manifest}'");
+    public EventCodec OfEvent(string manifest) =>
+        _eventsByManifest.GetValueOrDefault(manifest) ?? throw OfALaterRelease($"event '{manifest}'");
 
-    public StateCodec OfState(string manifest) => _statesByManifest.GetValueOrDefault(manifest) ?? throw OfALaterRelease($"state '{manifest}'");
+    public StateCodec OfState(string manifest) =>
+        _statesByManifest.GetValueOrDefault(manifest) ?? throw OfALaterRelease($"state '{manifest}'");
 
-    private static InvalidOperationException Unregistered(object value) => new($"No codec is registered for {value.GetType().Name}.");
+    private static InvalidOperationException Unregistered(object value) =>
+        new($"No codec is registered for {value.GetType().Name}.");
 
-    private static InvalidDataException OfALaterRelease(string what) => new($"A room knows no {what}; update this node.");
+    private static InvalidDataException OfALaterRelease(string what) =>
+        new($"A room knows no {what}; update this node.");
 
     internal sealed record CommandCodec(
-        int Kind, string Name, string? Capability, Func<RoomCommand, Wire.RoomCall> Write, Func<Wire.RoomCall, RoomCommand> Read);
+        int Kind,
+        string Name,
+        string? Capability,
+        Func<RoomCommand, Wire.RoomCall> Write,
+        Func<Wire.RoomCall, RoomCommand> Read
+    );
 
-    internal sealed record EventCodec(string Manifest, Func<RoomEvent, Wire.RoomEvent> Write, Func<Wire.RoomEvent, RoomEvent> Read);
+    internal sealed record EventCodec(
+        string Manifest,
+        Func<RoomEvent, Wire.RoomEvent> Write,
+        Func<Wire.RoomEvent, RoomEvent> Read
+    );
 
-    internal sealed record StateCodec(string Manifest, Func<IRoomState, ByteString> Write, Func<ByteString, IRoomState> Read);
+    internal sealed record StateCodec(
+        string Manifest,
+        Func<IRoomState, ByteString> Write,
+        Func<ByteString, IRoomState> Read
+    );
 }

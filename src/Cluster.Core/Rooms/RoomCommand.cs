@@ -37,7 +37,8 @@ internal abstract record RoomCommand(string User)
         var mark = 2166136261; // FNV-1a.
         foreach (var part in (ReadOnlySpan<string>)[kind, text, whom])
         {
-            foreach (var character in part) mark = (mark ^ character) * 16777619;
+            foreach (var character in part)
+                mark = (mark ^ character) * 16777619;
             mark = (mark ^ uint.MaxValue) * 16777619;
         }
         return ((mark ^ (uint)number) * 16777619) | 1;

@@ -6,7 +6,11 @@ namespace ActorCluster.Rooms;
 /// <param name="Event">The effect to be recorded, null for none. With a refusal it is noted, and the command itself had no effect: whoever repeats it asks anew.</param>
 /// <param name="Refusal">Why not.</param>
 /// <param name="KnownSeq">Without an event: the sequence that answers the command.</param>
-internal readonly record struct RoomDecision(RoomEvent? Event, RoomRefusal Refusal = RoomRefusal.None, long KnownSeq = 0)
+internal readonly record struct RoomDecision(
+    RoomEvent? Event,
+    RoomRefusal Refusal = RoomRefusal.None,
+    long KnownSeq = 0
+)
 {
     /// <summary>Recorded before <see cref="Event"/>, in the same commit; null for none.</summary>
     public RoomEvent? First { get; init; }

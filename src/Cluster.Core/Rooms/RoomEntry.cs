@@ -96,7 +96,13 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
     {
         var facts = item.Event.Describe();
         var text = facts.Kind == RoomEntryKind.Created ? "" : facts.Text ?? ""; // A new room's topic is in its RoomInfo.
-        return new RoomEntry(item.Seq, DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs), facts.Kind, item.Event.User, text)
+        return new RoomEntry(
+            item.Seq,
+            DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs),
+            facts.Kind,
+            item.Event.User,
+            text
+        )
         {
             Of = facts.Reply > 0 ? facts.Reply : facts.Of,
             IsOff = facts.IsOff || facts.IsDeleted,
@@ -107,7 +113,10 @@ public sealed record RoomEntry(long Seq, DateTimeOffset At, RoomEntryKind Kind, 
             IsEdited = facts.IsEdited,
             Stream = facts.Stream,
             Files = ListOf(facts.Files, MessageFile.Of),
-            Reactions = ListOf(facts.Reactions, reaction => new MessageReaction(reaction.Emoji, new ValueList<string>(reaction.Users))),
+            Reactions = ListOf(facts.Reactions, reaction => new MessageReaction(
+                reaction.Emoji,
+                new ValueList<string>(reaction.Users)
+            )),
         };
     }
 

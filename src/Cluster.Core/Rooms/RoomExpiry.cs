@@ -30,44 +30,68 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
         var oldest = Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;
         var pass = new ExpiryPass();
         var limits = new ParallelOptions { MaxDegreeOfParallelism = RoomsAtOnce, CancellationToken = stop };
-        for (var after = ""; await _rows.FirstOfEachAsync(after).ConfigureAwait(false) is { Count: > 0 } rooms; after = rooms[^1].Id)
+        for (
+            var after = "";
+            await _rows.FirstOfEachAsync(after).ConfigureAwait(false) is { Count: > 0 } rooms;
+            after = rooms[^1].Id
+        )
         {
             var due = rooms.Where(room => room.Created < oldest && JournalSchema.IsOfARoom(room.Id));
-            await Parallel.ForEachAsync(due, limits, async (room, cancel) =>
-            {
-                if (rulesOf(RoomJournal.RoomOf(room.Id)) is not { } rules) return;
-                try
+            await Parallel
+                .ForEachAsync(due, limits, async (room, cancel) =>
                 {
-                    await ExpireAsync(room.Id, rules, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
-                }
-                catch (Exception cause) when (cause is InvalidDataException or InvalidProtocolBufferException || StoreErrors.DamageIn(cause) is not null)
-                {
-                    // Its users are told so. What cannot be read cannot be saved, so it stays, and the other rooms go on.
-                }
-            }).ConfigureAwait(false);
+                    if (rulesOf(RoomJournal.RoomOf(room.Id)) is not { } rules)
+                        return;
+                    try
+                    {
+                        await ExpireAsync(room.Id, rules, room.Seq, oldest, pass, cancel).ConfigureAwait(false);
+                    }
+                    catch (Exception cause)
+                        when (cause is InvalidDataException or InvalidProtocolBufferException
+                            || StoreErrors.DamageIn(cause) is not null
+                        )
+                    {
+                        // Its users are told so. What cannot be read cannot be saved, so it stays, and the other rooms go on.
+                    }
+                })
+                .ConfigureAwait(false);
         }
 
         return pass;
     }
 
-    private async Task ExpireAsync(string id, IRoomRules rules, long first, long oldest, ExpiryPass pass, CancellationToken cancel)
+    private async Task ExpireAsync(
+        string id,
+        IRoomRules rules,
+        long first,
+        long oldest,
+        ExpiryPass pass,
+        CancellationToken cancel
+    )
     {
         var room = await _rows.RangeAsync(id, oldest).ConfigureAwait(false);
-        if (room.LastExpired < first) return; // A feed handler has not had them yet.
-        if (room.SnapshotSeq < room.LastExpired) await SaveAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);
-        if (room.SnapshotSeq < room.LastExpired || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks)
+        if (room.LastExpired < first)
+            return; // A feed handler has not had them yet.
+        if (room.SnapshotSeq < room.LastExpired)
+            await SaveAsync(id, rules, room.LastExpired, cancel).ConfigureAwait(false);
+        if (
+            room.SnapshotSeq < room.LastExpired
+            || Math.Abs(time.GetUtcNow().UtcTicks - room.SnapshotAt) < settlesWithin.Ticks
+        )
         {
             pass.Postpone();
             return;
         }
 
-        for (var done = first - 1; done < room.LastExpired;)
+        for (var done = first - 1; done < room.LastExpired; )
         {
             done = Math.Min(done + RowsPerCommit, room.LastExpired);
             List<StoreStatement> statements = [_rows.Delete(id, done)];
             if (done == room.Head && await _rows.EventsAsync(id, done - 1, done).ConfigureAwait(false) is [var newest])
                 statements.Add(_rows.Blank(id, done, newest.Event));
-            await journal.WriteAsync(new StatementWork(statements, cancel) { Weight = RowsPerCommit }).ConfigureAwait(false);
+            await journal
+                .WriteAsync(new StatementWork(statements, cancel) { Weight = RowsPerCommit })
+                .ConfigureAwait(false);
         }
 
         pass.Count(room.LastExpired - first + 1);
@@ -77,17 +101,22 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan se
     private async Task SaveAsync(string id, IRoomRules rules, long upTo, CancellationToken cancel)
     {
         var memory = new RoomMemory(rules);
-        if (await _rows.SnapshotAsync(id).ConfigureAwait(false) is var (seq, snapshot)) memory.Restore(snapshot, seq);
+        if (await _rows.SnapshotAsync(id).ConfigureAwait(false) is var (seq, snapshot))
+            memory.Restore(snapshot, seq);
         while (memory.Head < upTo)
         {
             var events = await _rows.EventsAsync(id, memory.Head, upTo).ConfigureAwait(false);
-            if (events.Count == 0) return;
-            foreach (var (at, stored) in events) memory.Replay(stored, at);
+            if (events.Count == 0)
+                return;
+            foreach (var (at, stored) in events)
+                memory.Replay(stored, at);
         }
 
         var now = time.GetUtcNow();
         var content = RoomWire.Stored(memory.Save(now.ToUnixTimeMilliseconds()));
-        await journal.WriteAsync(new StatementWork(_snapshots.Replace(id, memory.Head, now.UtcDateTime, content), cancel)).ConfigureAwait(false);
+        await journal
+            .WriteAsync(new StatementWork(_snapshots.Replace(id, memory.Head, now.UtcDateTime, content), cancel))
+            .ConfigureAwait(false);
     }
 }
 

@@ -37,7 +37,11 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     public long BytesMax => Contents.Stores.Options.BytesMax;
 
     /// <summary>Contents are known to be left, so the next tidying should come soon. That reports what fails.</summary>
-    public bool NeedsTidying { get => _needsTidying; set => _needsTidying = value; }
+    public bool NeedsTidying
+    {
+        get => _needsTidying;
+        set => _needsTidying = value;
+    }
 
     private FileTables Tables => Contents.Tables;
 
@@ -45,24 +49,41 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public async Task<bool> BeginAsync(RoomFile file, string room, string user)
     {
-        var waiting = await Tables.ReadAsync(
-            $"SELECT count(*) FROM {_files} WHERE user_name = @user AND message <= 0",
-            row => row.GetInt64(0), ("user", user)).ConfigureAwait(false);
-        if (waiting[0] >= WaitingMax) return false;
-        await Tables.WriteAsync(
-            $"""
-            INSERT INTO {_files}(id, room, user_name, name, type, bytes, at, message)
-            VALUES(@id, @room, @user, @name, @type, @bytes, @at, -1)
-            """,
-            ("id", file.Id), ("room", RoomJournal.IdOf(room)), ("user", user), ("name", file.Name), ("type", file.Type),
-            ("bytes", file.Bytes), ("at", UnixMs(TimeSpan.Zero))).ConfigureAwait(false);
+        var waiting = await Tables
+            .ReadAsync(
+                $"SELECT count(*) FROM {_files} WHERE user_name = @user AND message <= 0",
+                row => row.GetInt64(0),
+                ("user", user)
+            )
+            .ConfigureAwait(false);
+        if (waiting[0] >= WaitingMax)
+            return false;
+        await Tables
+            .WriteAsync(
+                $"""
+                INSERT INTO {_files}(id, room, user_name, name, type, bytes, at, message)
+                VALUES(@id, @room, @user, @name, @type, @bytes, @at, -1)
+                """,
+                ("id", file.Id),
+                ("room", RoomJournal.IdOf(room)),
+                ("user", user),
+                ("name", file.Name),
+                ("type", file.Type),
+                ("bytes", file.Bytes),
+                ("at", UnixMs(TimeSpan.Zero))
+            )
+            .ConfigureAwait(false);
         return true;
     }
 
     public async Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel)
     {
         var hash = await Contents.AddAsync(file.Id, content, file.Bytes, cancel).ConfigureAwait(false);
-        await Tables.WriteAsync([new($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)), hash])
+        await Tables
+            .WriteAsync([
+                new($"UPDATE {_files} SET message = 0 WHERE id = @id AND message = -1", ("id", file.Id)),
+                hash,
+            ])
             .ConfigureAwait(false);
         if (!await Contents.ExistsAsync(file.Id).ConfigureAwait(false)) // An erasure has overtaken it.
             throw new HostException(HostFailure.StoreUnavailable, FileContents.GivenUp);
@@ -70,14 +91,22 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
 
     public Task DropAsync(string id) => DropAsync(id, "TRUE");
 
-    public async Task<(RoomFile File, long Message)?> FindAsync(string room, string id) => await Tables.ReadAsync(
-        $"""
-        SELECT id, name, type, bytes, f.message FROM {_files} f
-        WHERE id = @id AND room = @room AND f.message > 0 AND EXISTS ({_message} AND j.created >= @oldest)
-        """,
-        row => (FileOf(row), row.GetInt64(4)), Oldest, ("id", id), ("room", RoomJournal.IdOf(room))).ConfigureAwait(false) is [var found]
-        ? found
-        : null;
+    public async Task<(RoomFile File, long Message)?> FindAsync(string room, string id) =>
+        await Tables
+            .ReadAsync(
+                $"""
+                SELECT id, name, type, bytes, f.message FROM {_files} f
+                WHERE id = @id AND room = @room AND f.message > 0 AND EXISTS ({_message} AND j.created >= @oldest)
+                """,
+                row => (FileOf(row), row.GetInt64(4)),
+                Oldest,
+                ("id", id),
+                ("room", RoomJournal.IdOf(room))
+            )
+            .ConfigureAwait(false)
+            is [var found]
+            ? found
+            : null;
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
         new FileDownloads(Contents).OpenAsync(id, offset, length, cancel);
@@ -86,14 +115,24 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids)
     {
-        var found = await _speaking.ReadAsync(
-            new StoreStatement(
-                $"""
-                SELECT id, name, type, bytes FROM {_files}
-                WHERE {store.Sql.Among("id", "ids")} AND room = @room AND user_name = @user AND message = 0 AND at > @since
-                """,
-                ("ids", store.Sql.List(ids)), ("room", RoomJournal.IdOf(room)), ("user", user), ("since", UnixMs(Waiting - Margin))),
-            FileOf).ConfigureAwait(false);
+        var found = await _speaking
+            .ReadAsync(
+                new StoreStatement(
+                    $"""
+                    SELECT id, name, type, bytes FROM {_files}
+                    WHERE {store.Sql.Among(
+                        "id",
+                        "ids"
+                    )} AND room = @room AND user_name = @user AND message = 0 AND at > @since
+                    """,
+                    ("ids", store.Sql.List(ids)),
+                    ("room", RoomJournal.IdOf(room)),
+                    ("user", user),
+                    ("since", UnixMs(Waiting - Margin))
+                ),
+                FileOf
+            )
+            .ConfigureAwait(false);
         return [.. ids.Select(id => found.Find(file => file.Id == id)).OfType<RoomFile>()];
     }
 
@@ -101,19 +140,26 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         HostException.OfStoreAsync(() => WaitingAsync(room, user, ids));
 
     /// <summary>With a message that names them.</summary>
-    public StoreStatement Say(string room, long seq, IReadOnlyList<RoomFile> files) => new(
-        $"UPDATE {_files} SET message = @seq WHERE id IN ({string.Join(", ", files.Select((_, i) => $"@id{i}"))}) AND room = @room",
-        [.. files.Select((file, i) => ($"id{i}", (object)file.Id)), ("seq", seq), ("room", RoomJournal.IdOf(room))]);
+    public StoreStatement Say(string room, long seq, IReadOnlyList<RoomFile> files) =>
+        new(
+            $"UPDATE {_files} SET message = @seq WHERE id IN ({string.Join(", ", files.Select((_, i) => $"@id{i}"))}) AND room = @room",
+            [.. files.Select((file, i) => ($"id{i}", (object)file.Id)), ("seq", seq), ("room", RoomJournal.IdOf(room))]
+        );
 
     /// <summary>With the end of the message that names them: nobody finds them any more. Their contents are to follow.</summary>
     public StoreStatement Delete(string room, long seq) =>
-        new($"DELETE FROM {_files} WHERE room = @room AND message = @seq", ("room", RoomJournal.IdOf(room)), ("seq", seq));
+        new(
+            $"DELETE FROM {_files} WHERE room = @room AND message = @seq",
+            ("room", RoomJournal.IdOf(room)),
+            ("seq", seq)
+        );
 
     /// <summary>Removes their contents. It need not be awaited, and never fails: it leaves the rest to the next tidying.</summary>
     public async Task DropAsync(IReadOnlyList<RoomFile> files)
     {
         // The rows that an erasure has withdrawn stay until it has deleted their contents.
-        foreach (var file in files) await DropAsync(file.Id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var file in files)
+            await DropAsync(file.Id, "message >= 0").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Removes the files whose messages are gone or never came, and all contents that no file needs.</summary>
@@ -124,19 +170,27 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     }
 
     /// <summary>A user's whole files, but for those of expired messages.</summary>
-    public IAsyncEnumerable<RoomFile> OfUserAsync(string user) => Tables.EachAsync(
-        $"""
-        SELECT id, name, type, bytes FROM {_files} f
-        WHERE user_name = @user AND id > @after AND (f.message = 0 OR EXISTS ({_message} AND j.created >= @oldest))
-        """,
-        FileOf, ("user", user), Oldest);
+    public IAsyncEnumerable<RoomFile> OfUserAsync(string user) =>
+        Tables.EachAsync(
+            $"""
+            SELECT id, name, type, bytes FROM {_files} f
+            WHERE user_name = @user AND id > @after AND (f.message = 0 OR EXISTS ({_message} AND j.created >= @oldest))
+            """,
+            FileOf,
+            ("user", user),
+            Oldest
+        );
 
     /// <summary>
     /// Begins an erasure: nobody finds the user's files any more. Their rows outlive their messages, so that
     /// <see cref="DropAllOfAsync"/> can tell their objects from those of others.
     /// </summary>
-    public Task WithdrawAllOfAsync(string user) => Tables.WriteAsync(
-        $"UPDATE {_files} SET message = -1, at = @now WHERE user_name = @user", ("user", user), ("now", UnixMs(TimeSpan.Zero)));
+    public Task WithdrawAllOfAsync(string user) =>
+        Tables.WriteAsync(
+            $"UPDATE {_files} SET message = -1, at = @now WHERE user_name = @user",
+            ("user", user),
+            ("now", UnixMs(TimeSpan.Zero))
+        );
 
     /// <summary>Removes a user's files, and the contents of all files whose messages were deleted.</summary>
     /// <returns>What is left in the stores and may be the user's, for the operator.</returns>
@@ -147,7 +201,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         var sweep = Contents.Sweeper.SweepUserAsync(user, stop);
         await sweep.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // It is thrown once the other files are gone.
         var isGone = sweep.IsCompletedSuccessfully ? "TRUE" : $"id NOT IN (SELECT file FROM {Tables.Objects})";
-        await Tables.WriteAsync($"DELETE FROM {_files} WHERE user_name = @user AND {isGone}", ("user", user)).ConfigureAwait(false);
+        await Tables
+            .WriteAsync($"DELETE FROM {_files} WHERE user_name = @user AND {isGone}", ("user", user))
+            .ConfigureAwait(false);
         List<string> remains = [];
         try
         {
@@ -156,7 +212,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         catch (HostException cause) when (cause.FileStore is not null)
         {
             NeedsTidying = true;
-            remains.Add($"Files that somebody deleted earlier may be the user's, and nodes keep trying to remove them. {cause.Message}");
+            remains.Add(
+                $"Files that somebody deleted earlier may be the user's, and nodes keep trying to remove them. {cause.Message}"
+            );
         }
 
         await sweep.ConfigureAwait(false);
@@ -172,7 +230,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
             SELECT f.id FROM {_files} f
             WHERE f.id > @after AND ((f.message <= 0 AND f.at < @before) OR (f.message > 0 AND NOT EXISTS ({_message})))
             """,
-            row => row.GetString(0), ("before", UnixMs(Waiting)));
+            row => row.GetString(0),
+            ("before", UnixMs(Waiting))
+        );
         await foreach (var id in overdue.ConfigureAwait(false))
         {
             stop.ThrowIfCancellationRequested();
@@ -186,7 +246,9 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
     {
         try
         {
-            await Tables.WriteAsync($"DELETE FROM {_files} WHERE id = @id AND {condition}", ("id", id)).ConfigureAwait(false);
+            await Tables
+                .WriteAsync($"DELETE FROM {_files} WHERE id = @id AND {condition}", ("id", id))
+                .ConfigureAwait(false);
             await Contents.Sweeper.SweepFileAsync(id).ConfigureAwait(false);
         }
         catch
@@ -196,7 +258,8 @@ internal sealed class RoomFiles(StoreAddress store, Func<long>? oldest = null) :
         }
     }
 
-    private static RoomFile FileOf(DbDataReader row) => new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3));
+    private static RoomFile FileOf(DbDataReader row) =>
+        new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3));
 
     private static long UnixMs(TimeSpan ago) => (DateTimeOffset.UtcNow - ago).ToUnixTimeMilliseconds();
 }

@@ -6,10 +6,15 @@ internal delegate Task<IReadOnlySet<string>> RoomFilter(IEnumerable<string> room
 internal static class RoomFilters
 {
     /// <summary>As <see cref="OwnRooms.ReadableAsync"/>, without the rooms that a filter leaves out.</summary>
-    public static async Task<Dictionary<string, long>> ReadableAsync(this OwnRooms lists, string user, RoomFilter? allowed)
+    public static async Task<Dictionary<string, long>> ReadableAsync(
+        this OwnRooms lists,
+        string user,
+        RoomFilter? allowed
+    )
     {
         var readable = await lists.ReadableAsync(user).ConfigureAwait(false);
-        if (allowed is null) return readable;
+        if (allowed is null)
+            return readable;
         var rooms = await allowed(readable.Keys.Select(RoomJournal.RoomOf)).ConfigureAwait(false);
         return readable.Where(room => rooms.Contains(RoomJournal.RoomOf(room.Key))).ToDictionary();
     }

@@ -38,8 +38,10 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Drafts = new DraftTable(store, Reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
-        _read = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
-        _some = $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
+        _read =
+            $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND sequence_number > @after AND {kept} ORDER BY sequence_number LIMIT @limit";
+        _some =
+            $"SELECT sequence_number, manifest, message FROM {table} WHERE persistence_id = @id AND {kept} AND sequence_number IN ";
         _messages = $"""
             SELECT sequence_number, manifest, message FROM {table}
             WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @last AND manifest = '{RoomWire.Message}' AND {kept}
@@ -80,21 +82,35 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public static string IdOf(string room) => RoomTraits.Of(room).IdPrefix + RoomKey.NameOf(room);
 
     /// <summary>The room of a persistence id.</summary>
-    public static string RoomOf(string id) => RoomTraits.OfId(id).KeyOf(id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..]);
+    public static string RoomOf(string id) =>
+        RoomTraits.OfId(id).KeyOf(id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..]);
 
     /// <summary>Events behind a sequence, in order.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
     /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
     public async Task<List<RoomItem>> ReadAsync(string room, long after, int limit)
     {
-        var page = new StoreStatement(_read, ("id", IdOf(room)), ("after", after), ("limit", limit)) { IsLookup = true };
+        var page = new StoreStatement(_read, ("id", IdOf(room)), ("after", after), ("limit", limit))
+        {
+            IsLookup = true,
+        };
         var items = (await RowsAsync(page).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
         // The new text of a message stands in the message alone.
         var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
-        if (edited.Count == 0) return items;
-        var messages = (await SomeAsync(room, edited).ConfigureAwait(false)).ToDictionary(row => row.Seq, row => row.Stored.Event);
+        if (edited.Count == 0)
+            return items;
+        var messages = (await SomeAsync(room, edited).ConfigureAwait(false)).ToDictionary(
+            row => row.Seq,
+            row => row.Stored.Event
+        );
         return items.ConvertAll(item =>
-            item.Event is EditedEvent edit ? item with { Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq) } : item);
+            item.Event is EditedEvent edit
+                ? item with
+                {
+                    Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq),
+                }
+                : item
+        );
     }
 
     /// <summary>The first or the newest messages among the events after one sequence number, up to another. The oldest comes first.</summary>
@@ -102,14 +118,25 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public async Task<List<RoomItem>> MessagesAsync(string room, long after, long last, int limit, bool newest)
     {
         var page = new StoreStatement(
-            $"{_messages} {(newest ? "DESC" : "")} LIMIT @limit", ("id", IdOf(room)), ("after", after), ("last", last), ("limit", limit));
-        return [.. (await RowsAsync(page).ConfigureAwait(false)).Select(row => row.Stored.ToItem(row.Seq)).OrderBy(item => item.Seq)];
+            $"{_messages} {(newest ? "DESC" : "")} LIMIT @limit",
+            ("id", IdOf(room)),
+            ("after", after),
+            ("last", last),
+            ("limit", limit)
+        );
+        return
+        [
+            .. (await RowsAsync(page).ConfigureAwait(false))
+                .Select(row => row.Stored.ToItem(row.Seq))
+                .OrderBy(item => item.Seq),
+        ];
     }
 
     /// <summary>One event; null where it is not kept.</summary>
     /// <exception cref="DbException">The store does not answer.</exception>
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
-    public async Task<StoredEvent?> FindAsync(string room, long seq) => (await SomeAsync(room, [seq]).ConfigureAwait(false)) is [var row] ? row.Stored : null;
+    public async Task<StoredEvent?> FindAsync(string room, long seq) =>
+        (await SomeAsync(room, [seq]).ConfigureAwait(false)) is [var row] ? row.Stored : null;
 
     /// <summary>Up to which event a room's history may go, a slice at a time; 0 for none.</summary>
     /// <param name="room">The room.</param>
@@ -126,19 +153,42 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
 
     public void Dispose() => Files.Dispose();
 
-    private Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now, int limit) => Reader.RunAsync(
-        new StoreStatement(_ages, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
-        async reader =>
-        {
-            var retired = 0L;
-            while (await reader.ReadAsync().ConfigureAwait(false) && retention.LetsGo(reader.GetInt64(0), new DateTimeOffset(reader.GetInt64(1), TimeSpan.Zero), snapshot, now)) retired = reader.GetInt64(0);
-            return retired;
-        });
+    private Task<long> RetiredAsync(
+        string room,
+        long snapshot,
+        EventRetention retention,
+        DateTimeOffset now,
+        int limit
+    ) =>
+        Reader.RunAsync(
+            new StoreStatement(_ages, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
+            async reader =>
+            {
+                var retired = 0L;
+                while (
+                    await reader.ReadAsync().ConfigureAwait(false)
+                    && retention.LetsGo(
+                        reader.GetInt64(0),
+                        new DateTimeOffset(reader.GetInt64(1), TimeSpan.Zero),
+                        snapshot,
+                        now
+                    )
+                )
+                    retired = reader.GetInt64(0);
+                return retired;
+            }
+        );
 
     private Task<List<(long Seq, StoredEvent Stored)>> SomeAsync(string room, IEnumerable<long> seqs) =>
-        RowsAsync(new($"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})", ("id", IdOf(room))));
+        RowsAsync(
+            new(
+                $"{_some}({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})",
+                ("id", IdOf(room))
+            )
+        );
 
     private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(StoreStatement statement) =>
         Reader.ReadAsync(statement with { Values = [.. statement.Values, ("oldest", OldestTicks())] }, row =>
-            (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2))));
+            (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+        );
 }

@@ -23,13 +23,16 @@ internal static class RoomKey
     public static string NameOf(string key) => KindOf(key) == RoomKind.Public ? key : key[1..];
 
     /// <summary>Both people of a conversation; one name where somebody talks to himself.</summary>
-    public static IReadOnlyList<string> PeopleOf(string directKey) => [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
+    public static IReadOnlyList<string> PeopleOf(string directKey) =>
+        [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
 
     /// <summary>Whether a room is a conversation, and the user one of its two.</summary>
-    public static bool IsConversationOf(string key, string user) => KindOf(key) == RoomKind.Direct && PeopleOf(key).Contains(user);
+    public static bool IsConversationOf(string key, string user) =>
+        KindOf(key) == RoomKind.Direct && PeopleOf(key).Contains(user);
 
     /// <summary>The other user of a conversation; the same one in a note to oneself.</summary>
-    public static string OtherOf(string directKey, string user) => PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;
+    public static string OtherOf(string directKey, string user) =>
+        PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;
 
     /// <summary>For messages to people: "room raku", "conference standup"; at the beginning of a sentence with a capital.</summary>
     public static string Describe(string key, bool asBeginning = false)

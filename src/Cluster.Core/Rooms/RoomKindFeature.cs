@@ -6,7 +6,8 @@ using ActorCluster.Sharding;
 namespace ActorCluster.Rooms;
 
 /// <summary>One kind of room: which keys are its own, its rules and its region.</summary>
-internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, string typeName) : RegionFeature(node, typeName)
+internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, string typeName)
+    : RegionFeature(node, typeName)
 {
     protected RoomServices Rooms { get; } = rooms;
 
@@ -16,7 +17,8 @@ internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, stri
     /// <summary>The empty rules for a room; null if its key is of another kind.</summary>
     public abstract IRoomRules? NewRules(string key);
 
-    public override async Task<ProbeFailure?> ProbeAsync() => Plan is null || WithoutHosts is not null
-        ? null
-        : await HostException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
+    public override async Task<ProbeFailure?> ProbeAsync() =>
+        Plan is null || WithoutHosts is not null
+            ? null
+            : await HostException.ProbeAsync(Rooms.Host.MembershipAsync(ProbeKey, "")).ConfigureAwait(false);
 }

@@ -9,7 +9,12 @@ namespace ActorCluster.Rooms;
 /// <param name="Reply">The answer, null where there is a failure.</param>
 /// <param name="Failure">Why there is none.</param>
 /// <param name="IsSure">The answer stays true whatever another owner of the room may have written meanwhile.</param>
-internal readonly record struct RoomTurn(StoredEvent? Stored, RoomReply? Reply, EntityFailure? Failure = null, bool IsSure = false)
+internal readonly record struct RoomTurn(
+    StoredEvent? Stored,
+    RoomReply? Reply,
+    EntityFailure? Failure = null,
+    bool IsSure = false
+)
 {
     /// <summary>All events of a decision that has several, in order; otherwise null.</summary>
     public IReadOnlyList<StoredEvent>? Several { get; init; }
@@ -44,15 +49,21 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
     {
         var turn = Decide(command, id, after, nowUnixMs);
-        return command is JoinCommand && turn.Reply is { Refusal: RoomRefusal.None } joined
+        return
+            command is JoinCommand
+            && turn.Reply is { Refusal: RoomRefusal.None } joined
             && _room.ReadsFrom(command.User) is > 1 and var first
-            ? turn with { Reply = joined with { ReadsFrom = first } }
+            ? turn with
+            {
+                Reply = joined with { ReadsFrom = first },
+            }
             : turn;
     }
 
     public bool IsEarly(CommandId id, long after) => _window.IsEarly(id, after);
 
-    void IEntityMemory.Replay(object stored, long seq) => Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
+    void IEntityMemory.Replay(object stored, long seq) =>
+        Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
 
     bool IEntityMemory.TryRestore(object snapshot, long seq)
     {
@@ -68,11 +79,22 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         switch (_window.Find(id, out var executed))
         {
             case CommandKnowledge.Retry when after != IRoomHost.Unordered && !IsRetry(command, executed):
-                return new RoomTurn(null, null, new EntityFailure(HostFailure.IdUsed, WhyUsed(command, executed)), IsSure: true);
+                return new RoomTurn(
+                    null,
+                    null,
+                    new EntityFailure(HostFailure.IdUsed, WhyUsed(command, executed)),
+                    IsSure: true
+                );
             case CommandKnowledge.Retry:
                 // Whether he is still a member must be sure: it opens the room's stream to him.
                 return command is JoinCommand or CreateCommand
-                    ? new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Count) { Since = _room.JoinedSeq(command.User) })
+                    ? new RoomTurn(
+                        null,
+                        new RoomReply(RoomRefusal.None, executed.Seq, executed.Count)
+                        {
+                            Since = _room.JoinedSeq(command.User),
+                        }
+                    )
                     : new RoomTurn(null, new RoomReply(RoomRefusal.None, executed.Seq, executed.Count), IsSure: true);
             case CommandKnowledge.TooOld:
                 return TooOld(id);
@@ -81,22 +103,32 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
                 break;
         }
         if (IsEarly(id, after))
-            return new RoomTurn(null, null, new EntityFailure(
-                HostFailure.OutOfOrder, $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."));
+            return new RoomTurn(
+                null,
+                null,
+                new EntityFailure(
+                    HostFailure.OutOfOrder,
+                    $"The room has not handled command {after}, which comes before {id.Sequence}. Repeat both in order."
+                )
+            );
         var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
         if (decision.Event is not { } happened)
         {
             _window.NoteHandled(id);
             return new RoomTurn(null, WithoutEffect(decision), IsSure: decision.Refusal == RoomRefusal.TextTooLong);
         }
-        if (isOvertaken) return TooOld(id);
+        if (isOvertaken)
+            return TooOld(id);
         if (decision.Refusal != RoomRefusal.None)
         {
             _window.NoteHandled(id);
             return new RoomTurn(Record(happened, default, 0, nowUnixMs), WithoutEffect(decision));
         }
         if (decision is { First: null, Then: null or [] })
-            return new RoomTurn(Record(happened, id, command.Fingerprint, nowUnixMs), new RoomReply(RoomRefusal.None, Head, Members));
+            return new RoomTurn(
+                Record(happened, id, command.Fingerprint, nowUnixMs),
+                new RoomReply(RoomRefusal.None, Head, Members)
+            );
 
         List<StoredEvent> all = decision.First is { } first ? [Record(first, default, 0, nowUnixMs)] : [];
         var stored = Record(happened, id, command.Fingerprint, nowUnixMs);
@@ -109,27 +141,34 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     /// Without a fingerprint, a retry cannot be told from another message. A connection never uses a number twice, so its message counts as
     /// the retry, while a key is rejected. The former engine kept no fingerprints of joins and leaves: those count if their effect holds.
     /// </summary>
-    private bool IsRetry(RoomCommand command, ExecutedCommand executed) => executed.Mark != 0
-        ? executed.Mark == command.Fingerprint
-        : !command.HasKey && command switch
-        {
-            SayCommand or FilteredCommand => true,
-            CreateCommand or JoinCommand => _room.JoinedSeq(command.User) == executed.Seq,
-            LeaveCommand => _room.JoinedSeq(command.User) == 0,
-            _ => false,
-        };
+    private bool IsRetry(RoomCommand command, ExecutedCommand executed) =>
+        executed.Mark != 0
+            ? executed.Mark == command.Fingerprint
+            : !command.HasKey
+                && command switch
+                {
+                    SayCommand or FilteredCommand => true,
+                    CreateCommand or JoinCommand => _room.JoinedSeq(command.User) == executed.Seq,
+                    LeaveCommand => _room.JoinedSeq(command.User) == 0,
+                    _ => false,
+                };
 
     private static string WhyUsed(RoomCommand command, ExecutedCommand executed) =>
-        !command.HasKey ? $"Command {executed.Sequence} was another one. This client shares its token with a second one; reconnect without the token."
+        !command.HasKey
+            ? $"Command {executed.Sequence} was another one. This client shares its token with a second one; reconnect without the token."
         : executed.Mark != 0 ? "This idempotency key was used for another request. Give each request a key of its own."
         : $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. A new request needs a new key.";
 
-    private RoomReply WithoutEffect(RoomDecision decision) => new(decision.Refusal, decision.KnownSeq, Members)
-    {
-        Head = Head,
-        Starts = decision.Starts,
-        Remark = decision.IsHostAway ? ReplyRemark.HostAway : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn : ReplyRemark.None,
-    };
+    private RoomReply WithoutEffect(RoomDecision decision) =>
+        new(decision.Refusal, decision.KnownSeq, Members)
+        {
+            Head = Head,
+            Starts = decision.Starts,
+            Remark =
+                decision.IsHostAway ? ReplyRemark.HostAway
+                : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn
+                : ReplyRemark.None,
+        };
 
     /// <inheritdoc cref="IRoomRules.MayType" />
     public bool MayType(string user) => _room.MayType(user);
@@ -152,7 +191,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     /// <exception cref="InvalidDataException">Rows before it are missing.</exception>
     public void Replay(StoredEvent stored, long seq)
     {
-        if (seq != Head + 1) throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
+        if (seq != Head + 1)
+            throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
         Apply(stored.Event, seq, stored.Command, stored.Mark, stored.AtUnixMs);
         _messages = stored.Messages ?? _messages;
     }
@@ -175,7 +215,12 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private StoredEvent Record(RoomEvent happened, CommandId id, uint mark, long nowUnixMs)
     {
         var changes = Apply(happened, Head + 1, id, mark, nowUnixMs);
-        return new StoredEvent(happened, nowUnixMs, id, Members) { Messages = _messages, Mark = mark, Changes = changes };
+        return new StoredEvent(happened, nowUnixMs, id, Members)
+        {
+            Messages = _messages,
+            Mark = mark,
+            Changes = changes,
+        };
     }
 
     private IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq, CommandId id, uint mark, long atUnixMs)
@@ -183,9 +228,12 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         var changes = _room.Apply(happened, seq);
         Head = seq;
         _headAt = atUnixMs;
-        if (happened is SaidEvent) _messages++;
-        else if (happened is ChangedEvent { RemovesText: true } changed) _window.Unmark(changed.Of);
-        if (id != default) _window.NoteExecuted(id, seq, Members, atUnixMs, mark);
+        if (happened is SaidEvent)
+            _messages++;
+        else if (happened is ChangedEvent { RemovesText: true } changed)
+            _window.Unmark(changed.Of);
+        if (id != default)
+            _window.NoteExecuted(id, seq, Members, atUnixMs, mark);
         return changes;
     }
 

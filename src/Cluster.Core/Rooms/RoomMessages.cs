@@ -6,20 +6,24 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Rooms;
 
 /// <summary>A command for a room, which is answered with a <see cref="RoomReply"/>.</summary>
-internal sealed record RoomCall(string Key, long Number, RoomCommand Command, CommandId Id, long After) : EntityCall(Key, Number, Id, After)
+internal sealed record RoomCall(string Key, long Number, RoomCommand Command, CommandId Id, long After)
+    : EntityCall(Key, Number, Id, After)
 {
     public override string Method => $"room/{RoomCodecs.All.Of(Command).Name}";
 
-    public override int Size => FrameBudget.OfText(Key.Length + Command.User.Length + Command.TextLength + Trace.Length);
+    public override int Size =>
+        FrameBudget.OfText(Key.Length + Command.User.Length + Command.TextLength + Trace.Length);
 
     public override void Count(object result, Meters meters)
     {
-        if (Command is SayCommand && result is RoomReply { Refusal: RoomRefusal.None }) meters.MessageStored();
+        if (Command is SayCommand && result is RoomReply { Refusal: RoomRefusal.None })
+            meters.MessageStored();
     }
 }
 
 /// <summary>Asks for a user's <see cref="MembershipStatus"/>.</summary>
-internal sealed record RoomQuery(string Key, long Number, string User, bool WithState = false) : EntityRequest(Key, Number)
+internal sealed record RoomQuery(string Key, long Number, string User, bool WithState = false)
+    : EntityRequest(Key, Number)
 {
     public StatePart Part { get; init; }
 }
@@ -55,7 +59,11 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
 /// <param name="Clients">Their commands whose repeat is known, the longest idle first.</param>
 /// <param name="State">What its kind of room holds beside the members.</param>
 internal sealed record RoomSnapshot(
-    string? CreatedBy, IReadOnlyList<RoomMember> Members, IReadOnlyList<ClientCommands> Clients, IRoomState? State = null) : IWire, IReplacesOlder
+    string? CreatedBy,
+    IReadOnlyList<RoomMember> Members,
+    IReadOnlyList<ClientCommands> Clients,
+    IRoomState? State = null
+) : IWire, IReplacesOlder
 {
     /// <summary>Of a chat room.</summary>
     public RoomCharter Charter { get; init; } = RoomCharter.None;

@@ -8,7 +8,14 @@ public static class RoomName
     /// <summary>Returns the name of a room for invited users.</summary>
     /// <param name="id">1 to 64 characters. Use random ones, because anyone who guesses the id could ask to join.</param>
     /// <exception cref="ArgumentException">The value is invalid.</exception>
-    public static string Private(string id) => RoomKey.Private(ChatNames.TryForm(id) ?? throw new ArgumentException($"'{id}' cannot be the id of a private room; give 1 to {ChatNames.CharactersMax} characters that can be read.", nameof(id)));
+    public static string Private(string id) =>
+        RoomKey.Private(
+            ChatNames.TryForm(id)
+                ?? throw new ArgumentException(
+                    $"'{id}' cannot be the id of a private room; give 1 to {ChatNames.CharactersMax} characters that can be read.",
+                    nameof(id)
+                )
+        );
 
     /// <summary>The conversation of two people; the order of their names is free.</summary>
     /// <exception cref="ArgumentException">One of them cannot be a user's name.</exception>
@@ -22,8 +29,10 @@ public static class RoomName
     }
 
     /// <summary>Returns the ids of both users of a direct conversation, or the one id of a note to oneself. Other rooms have none.</summary>
-    public static IReadOnlyList<string> UsersOf(string room) => KindOf(room) == RoomKind.Direct ? RoomKey.PeopleOf(room) : [];
+    public static IReadOnlyList<string> UsersOf(string room) =>
+        KindOf(room) == RoomKind.Direct ? RoomKey.PeopleOf(room) : [];
 
     /// <summary>Returns the name of a public room or a conference, the id of a private room, or both users of a conversation with a comma between.</summary>
-    public static string DisplayOf(string room) => KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.PeopleOf(room)) : RoomKey.NameOf(room);
+    public static string DisplayOf(string room) =>
+        KindOf(room) == RoomKind.Direct ? string.Join(',', RoomKey.PeopleOf(room)) : RoomKey.NameOf(room);
 }

@@ -4,7 +4,8 @@ using ActorCluster.Entities;
 namespace ActorCluster.Rooms;
 
 /// <summary>One room as this node follows it, with what only rooms have: erasure, expiry, typing and shared frames. Thread-safe.</summary>
-internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window) : EntityRelay<RoomItem>(key, driver, window)
+internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window)
+    : EntityRelay<RoomItem>(key, driver, window)
 {
     private readonly RoomRelays _driver = driver;
     private readonly RoomWindow _window = window;
@@ -31,14 +32,16 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
     {
         // In this order, so that either this check or an erasure that runs meanwhile takes it back.
         Interlocked.Exchange(ref _frame, frame);
-        if (_driver.Erasures.ConcernAny(items)) _frame = null;
+        if (_driver.Erasures.ConcernAny(items))
+            _frame = null;
     }
 
     public override void Tick(int entities)
     {
         lock (Lock)
         {
-            if (_window.Expire(_driver.OldestUnixMs)) _frame = null;
+            if (_window.Expire(_driver.OldestUnixMs))
+                _frame = null;
             _window.Drafts.MayAskAgain();
         }
 
@@ -48,7 +51,8 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
     /// <inheritdoc cref="RoomWindow.HasNoneFrom" />
     public bool HasNoneFrom(long seq, Predicate<RoomItem> fits)
     {
-        lock (Lock) return _window.HasNoneFrom(seq, fits);
+        lock (Lock)
+            return _window.HasNoneFrom(seq, fits);
     }
 
     /// <summary>Drops what this node remembers of users who were just erased.</summary>
@@ -64,7 +68,8 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
     /// <inheritdoc cref="RoomWindow.TryPage" />
     public bool TryPage(long after, List<RoomItem> into, int max, long head)
     {
-        lock (Lock) return _window.TryPage(after, into, max, head);
+        lock (Lock)
+            return _window.TryPage(after, into, max, head);
     }
 
     /// <inheritdoc cref="RoomWindow.Preceded" />
@@ -79,28 +84,43 @@ internal sealed class RoomRelay(string key, RoomRelays driver, RoomWindow window
 
     public override void Signalled(IEntitySignal signal)
     {
-        if (signal is DraftChanged change) Take(change);
-        if (signal is not RoomTyping typing) return;
-        foreach (var subscriber in RoomSubscribers) subscriber.Typing(typing.User);
+        if (signal is DraftChanged change)
+            Take(change);
+        if (signal is not RoomTyping typing)
+            return;
+        foreach (var subscriber in RoomSubscribers)
+            subscriber.Typing(typing.User);
     }
 
     protected override void Received(IReadOnlyList<EntityItem> items)
     {
-        if (_driver.Erasures.ConcernAny(items)) _window.DropThrough(_driver.Erasures.Concern);
+        if (_driver.Erasures.ConcernAny(items))
+            _window.DropThrough(_driver.Erasures.Concern);
     }
 
     private void Take(DraftChanged change)
     {
         var before = Drafts;
         bool isTaken;
-        lock (Lock) isTaken = _window.Drafts.TryTake(change);
-        if (!isTaken) _driver.AskForDraft(Key, change.Of);
-        if (Drafts == before) return;
-        foreach (var subscriber in RoomSubscribers) subscriber.DraftsChanged();
+        lock (Lock)
+            isTaken = _window.Drafts.TryTake(change);
+        if (!isTaken)
+            _driver.AskForDraft(Key, change.Of);
+        if (Drafts == before)
+            return;
+        foreach (var subscriber in RoomSubscribers)
+            subscriber.DraftsChanged();
     }
 
-    private string[] UsersOf(bool onlyWatching) => ReportsUsers
-        ? [.. RoomSubscribers.Where(subscriber => subscriber.OnlyWatches == onlyWatching)
-            .Select(subscriber => subscriber.User).OfType<string>().Distinct()]
-        : [];
+    private string[] UsersOf(bool onlyWatching) =>
+        ReportsUsers
+            ?
+            [
+                .. RoomSubscribers
+                    .Where(subscriber => subscriber.OnlyWatches == onlyWatching)
+                    .Select(subscriber => subscriber.User)
+                    .OfType<string>()
+                    .Distinct(),
+            ]
+            : [];
 }

@@ -31,14 +31,19 @@ internal sealed class RoomRelays : EntityRelays<RoomItem>
     {
         var items = new List<RoomItem>();
         var relay = (RoomRelay?)Relays.GetValueOrDefault(key);
-        if (relay is not null && relay.TryPage(after, items, limit, head)) return items;
+        if (relay is not null && relay.TryPage(after, items, limit, head))
+            return items;
         var rows = await ReadAsync(key, after, limit).ConfigureAwait(false);
-        if (rows is not null) relay?.Preceded(rows);
+        if (rows is not null)
+            relay?.Preceded(rows);
         return rows;
     }
 
     public override async Task<StreamBounds> BoundsAsync(string key) =>
-        (await _host.MembershipAsync(key, "").ConfigureAwait(false)).Bounds with { First = 1 };
+        (await _host.MembershipAsync(key, "").ConfigureAwait(false)).Bounds with
+        {
+            First = 1,
+        };
 
     public override void Dispose()
     {
@@ -53,7 +58,8 @@ internal sealed class RoomRelays : EntityRelays<RoomItem>
 
     protected override void Tick()
     {
-        if (_host is null) return; // The timer has overtaken the constructor.
+        if (_host is null)
+            return; // The timer has overtaken the constructor.
         Volatile.Write(ref _oldestUnixMs, _host.Store.OldestUnixMs);
         Erasures.Expire();
         base.Tick();
@@ -62,6 +68,7 @@ internal sealed class RoomRelays : EntityRelays<RoomItem>
     private void DropItemsOf(string user)
     {
         Erasures.Add(user);
-        foreach (var (_, relay) in Relays) ((RoomRelay)relay).DropErased();
+        foreach (var (_, relay) in Relays)
+            ((RoomRelay)relay).DropErased();
     }
 }

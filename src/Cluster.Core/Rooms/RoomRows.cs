@@ -30,8 +30,10 @@ internal sealed class RoomRows
             """;
         _remove = $"DELETE FROM {members} WHERE user_name = @user AND room = @room";
         _removeAll = $"DELETE FROM {members} WHERE room = @room";
-        _title = $"INSERT INTO {titles}(room, title, topic) VALUES(@room, @text, '') ON CONFLICT (room) DO UPDATE SET title = excluded.title";
-        _topic = $"INSERT INTO {titles}(room, title, topic) VALUES(@room, '', @text) ON CONFLICT (room) DO UPDATE SET topic = excluded.topic";
+        _title =
+            $"INSERT INTO {titles}(room, title, topic) VALUES(@room, @text, '') ON CONFLICT (room) DO UPDATE SET title = excluded.title";
+        _topic =
+            $"INSERT INTO {titles}(room, title, topic) VALUES(@room, '', @text) ON CONFLICT (room) DO UPDATE SET topic = excluded.topic";
         _data = $"""
             INSERT INTO {store.Table(RoomSchema.Data)}(room, type, data) VALUES(@room, @type, @data)
             ON CONFLICT (room) DO UPDATE SET type = excluded.type, data = excluded.data
@@ -39,12 +41,15 @@ internal sealed class RoomRows
         _block = $"INSERT INTO {store.Table(RoomSchema.Blocks)} VALUES(@user, @other) ON CONFLICT DO NOTHING";
         _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
         _unhide = $"DELETE FROM {store.Table(RoomSchema.Hidden)} WHERE user_name = @user AND room = @room";
-        _rewrite = $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
+        _rewrite =
+            $"UPDATE {store.Table(JournalSchema.Journal)} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";
         _read = $"""
             UPDATE {members} SET read_to = CASE WHEN mark.seq < mark.head THEN mark.seq ELSE mark.head END
             FROM (
                 SELECT value->>0 AS reader, value->>1 AS id, CAST(value->>2 AS BIGINT) AS seq,
-                    (SELECT max(sequence_number) FROM {store.Table(JournalSchema.Journal)} WHERE persistence_id = value->>1) AS head
+                    (SELECT max(sequence_number) FROM {store.Table(
+                JournalSchema.Journal
+            )} WHERE persistence_id = value->>1) AS head
                 FROM {store.Sql.JsonElements("marks")} LIMIT @count) mark
             WHERE user_name = mark.reader AND room = mark.id AND read_to < mark.seq AND read_to < mark.head AND since > 0
             """;
@@ -53,18 +58,28 @@ internal sealed class RoomRows
     /// <summary>For an event that is about to be written; most need none.</summary>
     public IReadOnlyList<StoreStatement> With(string room, StoredEvent stored, long seq)
     {
-        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent or BlockedEvent) }) return [];
+        if (stored is { Changes.Count: 0, Event: not (CreatedEvent or ManagedEvent or DataSetEvent or BlockedEvent) })
+            return [];
         var id = RoomJournal.IdOf(room);
         var statements = stored.Changes.Select(change => Member(id, change, seq)).ToList();
         switch (stored.Event)
         {
             case CreatedEvent created:
-                if (created.Title.Length > 0) statements.Add(new StoreStatement(_title, ("room", id), ("text", created.Title)));
-                if (created.Topic.Length > 0) statements.Add(new StoreStatement(_topic, ("room", id), ("text", created.Topic)));
-                if (created.Type.Length + created.Data.Length > 0) statements.Add(Data(id, created.Type, created.Data));
+                if (created.Title.Length > 0)
+                    statements.Add(new StoreStatement(_title, ("room", id), ("text", created.Title)));
+                if (created.Topic.Length > 0)
+                    statements.Add(new StoreStatement(_topic, ("room", id), ("text", created.Topic)));
+                if (created.Type.Length + created.Data.Length > 0)
+                    statements.Add(Data(id, created.Type, created.Data));
                 break;
             case BlockedEvent(var user, var isOff):
-                statements.Add(new StoreStatement(isOff ? _unblock : _block, ("user", user), ("other", RoomKey.OtherOf(room, user))));
+                statements.Add(
+                    new StoreStatement(
+                        isOff ? _unblock : _block,
+                        ("user", user),
+                        ("other", RoomKey.OtherOf(room, user))
+                    )
+                );
                 break;
             case ErasedEvent { UpTo: > 0 } erased:
                 statements.Add(Read([new ReadMark(erased.User, room, erased.UpTo)]));
@@ -76,7 +91,13 @@ internal sealed class RoomRows
                 statements.Add(Data(id, set.Type, set.Data));
                 break;
             case ManagedEvent { Act: RoomAct.Title or RoomAct.Topic } managed:
-                statements.Add(new StoreStatement(managed.Act == RoomAct.Title ? _title : _topic, ("room", id), ("text", managed.Text)));
+                statements.Add(
+                    new StoreStatement(
+                        managed.Act == RoomAct.Title ? _title : _topic,
+                        ("room", id),
+                        ("text", managed.Text)
+                    )
+                );
                 break;
         }
         return statements;
@@ -90,7 +111,13 @@ internal sealed class RoomRows
         change is { User: "" } ? new StoreStatement(_removeAll, ("room", id))
         : change.IsGone ? new StoreStatement(_remove, ("user", change.User), ("room", id))
         : new StoreStatement(
-            _set, ("user", change.User), ("room", id), ("since", change.Since), ("role", (int)change.Role), ("read", change.Since > 0 ? change.Since : seq));
+            _set,
+            ("user", change.User),
+            ("room", id),
+            ("since", change.Since),
+            ("role", (int)change.Role),
+            ("read", change.Since > 0 ? change.Since : seq)
+        );
 
     /// <summary>A message reads otherwise from now on, in old pages too.</summary>
     public StoreStatement Rewrite(string room, long seq, StoredEvent message) =>
@@ -100,10 +127,13 @@ internal sealed class RoomRows
     /// <remarks>The order keeps two nodes from deadlocking, and the count tells PostgreSQL's planner how few rows there are.</remarks>
     public StoreStatement Read(IReadOnlyCollection<ReadMark> marks)
     {
-        var rows = marks.OrderBy(mark => mark.User, StringComparer.Ordinal).ThenBy(mark => mark.Room, StringComparer.Ordinal)
+        var rows = marks
+            .OrderBy(mark => mark.User, StringComparer.Ordinal)
+            .ThenBy(mark => mark.Room, StringComparer.Ordinal)
             .Select(mark => new JsonArray(mark.User, RoomJournal.IdOf(mark.Room), mark.Seq));
         return new(_read, ("marks", new JsonArray([.. rows]).ToJsonString()), ("count", marks.Count));
     }
 
-    private StoreStatement Data(string id, string type, string data) => new(_data, ("room", id), ("type", type), ("data", data));
+    private StoreStatement Data(string id, string type, string data) =>
+        new(_data, ("room", id), ("type", type), ("data", data));
 }

@@ -30,39 +30,40 @@ internal static class RoomSchema
     public static readonly TimeSpan FeedAbandonedAfter = TimeSpan.FromDays(7);
 
     /// <summary>The condition that a row of <see cref="FeedCursors"/> is not abandoned.</summary>
-    public static string IsFeedInUse(StoreAddress store) => $"seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}";
+    public static string IsFeedInUse(StoreAddress store) =>
+        $"seen_at > {store.Sql.NowMs} - {(long)FeedAbandonedAfter.TotalMilliseconds}";
 
     /// <summary>The condition that all feed handlers have had a row of the journal.</summary>
     public static string IsFed(StoreAddress store) =>
         $"""
-        ordering <= coalesce(
-            (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE {IsFeedInUse(store)}),
-            {long.MaxValue})
-        """;
+            ordering <= coalesce(
+                (SELECT min(position) FROM {store.Table(FeedCursors)} WHERE {IsFeedInUse(store)}),
+                {long.MaxValue})
+            """;
 
     /// <summary>The second migration.</summary>
     public static IReadOnlyList<string> ForApplications(StoreAddress store) =>
-    [
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Data)}(room TEXT PRIMARY KEY, type TEXT NOT NULL, data TEXT NOT NULL)",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(DisplayNames)}(user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(FeedCursors)}(name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)",
-    ];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Data)}(room TEXT PRIMARY KEY, type TEXT NOT NULL, data TEXT NOT NULL)",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(DisplayNames)}(user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(FeedCursors)}(name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)",
+        ];
 
     /// <summary>The third migration.</summary>
     public static IReadOnlyList<string> ForConversations(StoreAddress store) =>
-    [
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Blocks)}(user_name TEXT NOT NULL, blocked TEXT NOT NULL, PRIMARY KEY(user_name, blocked))",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Hidden)}(user_name TEXT NOT NULL, room TEXT NOT NULL, up_to BIGINT NOT NULL, PRIMARY KEY(user_name, room))",
-    ];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Blocks)}(user_name TEXT NOT NULL, blocked TEXT NOT NULL, PRIMARY KEY(user_name, blocked))",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Hidden)}(user_name TEXT NOT NULL, room TEXT NOT NULL, up_to BIGINT NOT NULL, PRIMARY KEY(user_name, room))",
+        ];
 
     /// <summary>Statements that make what is missing and leave what is there.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Members)}(
-            user_name TEXT NOT NULL, room TEXT NOT NULL, since BIGINT NOT NULL, role INTEGER NOT NULL, read_to BIGINT NOT NULL, PRIMARY KEY(user_name, room))
-        """,
-        $"CREATE INDEX IF NOT EXISTS {Members}_room ON {store.Table(Members)}(room, user_name)",
-        $"CREATE TABLE IF NOT EXISTS {store.Table(Titles)}(room TEXT PRIMARY KEY, title TEXT NOT NULL, topic TEXT NOT NULL)",
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Members)}(
+                    user_name TEXT NOT NULL, room TEXT NOT NULL, since BIGINT NOT NULL, role INTEGER NOT NULL, read_to BIGINT NOT NULL, PRIMARY KEY(user_name, room))
+                """,
+            $"CREATE INDEX IF NOT EXISTS {Members}_room ON {store.Table(Members)}(room, user_name)",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Titles)}(room TEXT PRIMARY KEY, title TEXT NOT NULL, topic TEXT NOT NULL)",
+        ];
 }

@@ -35,10 +35,12 @@ internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, s
 
     public static RoomTraits Of(string key)
     {
-        if (key.Length == 0 || key[0] >= ' ') return s_all[0];
+        if (key.Length == 0 || key[0] >= ' ')
+            return s_all[0];
         for (var i = 1; i < s_all.Length; i++)
         {
-            if (s_all[i].Mark[0] == key[0]) return s_all[i];
+            if (s_all[i].Mark[0] == key[0])
+                return s_all[i];
         }
 
         return s_all[0];
@@ -48,7 +50,8 @@ internal sealed record RoomTraits(RoomKind Kind, string Mark, string IdPrefix, s
     {
         foreach (var traits in s_all)
         {
-            if (persistenceId.StartsWith(traits.IdPrefix, StringComparison.Ordinal)) return traits;
+            if (persistenceId.StartsWith(traits.IdPrefix, StringComparison.Ordinal))
+                return traits;
         }
 
         return s_all[0];

@@ -22,8 +22,12 @@ internal static class RoomWire
     public static IReadOnlyList<WireType> Types { get; } =
     [
         new(
-            typeof(StoredEvent), [.. RoomCodecs.All.EventManifests],
-            stored => ManifestOf(((StoredEvent)stored).Event), stored => ToWire((StoredEvent)stored).ToByteArray(), ReadEvent),
+            typeof(StoredEvent),
+            [.. RoomCodecs.All.EventManifests],
+            stored => ManifestOf(((StoredEvent)stored).Event),
+            stored => ToWire((StoredEvent)stored).ToByteArray(),
+            ReadEvent
+        ),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
         .. LinkWire.Types,
     ];
@@ -32,12 +36,14 @@ internal static class RoomWire
 
     /// <summary>Reads a row of the journal.</summary>
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
-    public static StoredEvent ReadEvent(string manifest, byte[] bytes) => From(manifest, Wire.RoomEvent.Parser.ParseFrom(bytes));
+    public static StoredEvent ReadEvent(string manifest, byte[] bytes) =>
+        From(manifest, Wire.RoomEvent.Parser.ParseFrom(bytes));
 
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
-    public static RoomSnapshot ReadSnapshot(string manifest, byte[] bytes) => manifest == Snapshot
-        ? From(Wire.RoomSnapshot.Parser.ParseFrom(bytes))
-        : throw new InvalidDataException($"A room knows no snapshot '{manifest}'; update this node.");
+    public static RoomSnapshot ReadSnapshot(string manifest, byte[] bytes) =>
+        manifest == Snapshot
+            ? From(Wire.RoomSnapshot.Parser.ParseFrom(bytes))
+            : throw new InvalidDataException($"A room knows no snapshot '{manifest}'; update this node.");
 
     /// <summary>An event or a snapshot as its row keeps it.</summary>
     public static (int Serializer, string Manifest, byte[] Bytes) Stored(IWire value)
@@ -48,15 +54,17 @@ internal static class RoomWire
 
     public static string ManifestOf(RoomEvent happened) => RoomCodecs.All.Of(happened).Manifest;
 
-    public static StoredEvent From(string manifest, Wire.RoomEvent wire) => new(
-        RoomCodecs.All.OfEvent(manifest).Read(wire),
-        wire.AtUnixMs,
-        new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
-        wire.HasMembers ? wire.Members : null)
-    {
-        Messages = wire.HasMessages ? wire.Messages : null,
-        Mark = wire.Mark,
-    };
+    public static StoredEvent From(string manifest, Wire.RoomEvent wire) =>
+        new(
+            RoomCodecs.All.OfEvent(manifest).Read(wire),
+            wire.AtUnixMs,
+            new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
+            wire.HasMembers ? wire.Members : null
+        )
+        {
+            Messages = wire.HasMessages ? wire.Messages : null,
+            Mark = wire.Mark,
+        };
 
     private static Wire.RoomEvent ToWire(StoredEvent stored)
     {
@@ -65,8 +73,10 @@ internal static class RoomWire
         wire.ClientLow = ClientWire.Low(stored.Command.Client);
         wire.ClientSeq = stored.Command.Sequence;
         wire.Mark = stored.Mark;
-        if (stored.Messages is { } messages) wire.Messages = messages;
-        if (stored.Event is not EditedEvent) return wire;
+        if (stored.Messages is { } messages)
+            wire.Messages = messages;
+        if (stored.Event is not EditedEvent)
+            return wire;
         // Both stand in the message, and go when that is changed again.
         wire.ClearText();
         wire.Data = "";
@@ -78,13 +88,15 @@ internal static class RoomWire
         var wire = RoomCodecs.All.Of(happened).Write(happened);
         wire.User = happened.User;
         wire.AtUnixMs = atUnixMs;
-        if (members is { } known) wire.Members = known;
+        if (members is { } known)
+            wire.Members = known;
         return wire;
     }
 
-    public static Wire.NamedState? ToWire(IRoomState? state) => state is not null && RoomCodecs.All.Of(state) is var codec
-        ? new Wire.NamedState { Manifest = codec.Manifest, Content = codec.Write(state) }
-        : null;
+    public static Wire.NamedState? ToWire(IRoomState? state) =>
+        state is not null && RoomCodecs.All.Of(state) is var codec
+            ? new Wire.NamedState { Manifest = codec.Manifest, Content = codec.Write(state) }
+            : null;
 
     public static IRoomState? StateFrom(Wire.NamedState? named, ByteString? unnamed) =>
         named is not null ? RoomCodecs.All.OfState(named.Manifest).Read(named.Content)
@@ -95,8 +107,10 @@ internal static class RoomWire
     {
         var wire = new Wire.RoomSnapshot { CreatedBy = snapshot.CreatedBy ?? "" };
         var state = ToWire(snapshot.State);
-        if (state is { Manifest: UnnamedState }) wire.Conference = state.Content;
-        else wire.State = state;
+        if (state is { Manifest: UnnamedState })
+            wire.Conference = state.Content;
+        else
+            wire.State = state;
         wire.Messages = snapshot.Messages;
         if (snapshot.Charter is var charter && charter != RoomCharter.None)
         {
@@ -111,32 +125,44 @@ internal static class RoomWire
                 LastOwner = charter.LastOwner,
                 Blockers = { charter.Blockers },
             };
-            foreach (var (user, first) in charter.FirstReadable) wire.Charter.FirstReadable.Add(user, first);
-            foreach (var (seq, user) in charter.OpenMessages) wire.Charter.OpenMessages.Add(seq, user);
+            foreach (var (user, first) in charter.FirstReadable)
+                wire.Charter.FirstReadable.Add(user, first);
+            foreach (var (seq, user) in charter.OpenMessages)
+                wire.Charter.OpenMessages.Add(seq, user);
         }
         foreach (var (user, seq, role) in snapshot.Members)
-            wire.Members.Add(new Wire.RoomSnapshot.Types.Member { User = user, JoinedSeq = seq, Role = role - RoomRole.Member });
+            wire.Members.Add(
+                new Wire.RoomSnapshot.Types.Member
+                {
+                    User = user,
+                    JoinedSeq = seq,
+                    Role = role - RoomRole.Member,
+                }
+            );
         wire.Clients.Add(snapshot.Clients.Select(ClientWire.ToWire));
         return wire;
     }
 
-    private static RoomSnapshot From(Wire.RoomSnapshot wire) => new(
-        wire.CreatedBy.Length > 0 ? wire.CreatedBy : null,
-        [.. wire.Members.Select(m => new RoomMember(m.User, m.JoinedSeq, RoomRole.Member + m.Role))],
-        [.. wire.Clients.Select(ClientWire.From)],
-        StateFrom(wire.State, wire.HasConference ? wire.Conference : null))
-    {
-        Messages = wire.Messages,
-        Charter = wire.Charter is { } charter ? From(charter) : RoomCharter.None,
-    };
+    private static RoomSnapshot From(Wire.RoomSnapshot wire) =>
+        new(
+            wire.CreatedBy.Length > 0 ? wire.CreatedBy : null,
+            [.. wire.Members.Select(m => new RoomMember(m.User, m.JoinedSeq, RoomRole.Member + m.Role))],
+            [.. wire.Clients.Select(ClientWire.From)],
+            StateFrom(wire.State, wire.HasConference ? wire.Conference : null)
+        )
+        {
+            Messages = wire.Messages,
+            Charter = wire.Charter is { } charter ? From(charter) : RoomCharter.None,
+        };
 
-    private static RoomCharter From(Wire.RoomSnapshot.Types.Charter wire) => new(wire.Owned, wire.Closed, [.. wire.Banned], [.. wire.Invited])
-    {
-        InvitedBy = [.. wire.InvitedBy],
-        FormerGuests = [.. wire.FormerGuests],
-        LastOwner = wire.LastOwner,
-        Blockers = [.. wire.Blockers],
-        FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
-        OpenMessages = [.. wire.OpenMessages.Select(open => (open.Key, open.Value))],
-    };
+    private static RoomCharter From(Wire.RoomSnapshot.Types.Charter wire) =>
+        new(wire.Owned, wire.Closed, [.. wire.Banned], [.. wire.Invited])
+        {
+            InvitedBy = [.. wire.InvitedBy],
+            FormerGuests = [.. wire.FormerGuests],
+            LastOwner = wire.LastOwner,
+            Blockers = [.. wire.Blockers],
+            FirstReadable = [.. wire.FirstReadable.Select(first => (first.Key, first.Value))],
+            OpenMessages = [.. wire.OpenMessages.Select(open => (open.Key, open.Value))],
+        };
 }

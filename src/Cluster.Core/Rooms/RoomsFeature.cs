@@ -8,12 +8,21 @@ using ActorCluster.Storage;
 namespace ActorCluster.Rooms;
 
 /// <summary>The tables that all kinds of rooms share, and their retention.</summary>
-internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalStore writer, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
+internal sealed class RoomsFeature(
+    NodeState node,
+    RoomServices rooms,
+    JournalStore writer,
+    IReadOnlyList<RoomKindFeature> kinds
+) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
-        new("rooms", 1, RoomSchema.Statements), new("rooms", 2, RoomSchema.ForApplications), new("rooms", 3, RoomSchema.ForConversations),
-        new("files", 1, FileTables.Statements), new("files", 2, FileTables.ForStores), new("files", 3, FileTables.ForHashes),
+        new("rooms", 1, RoomSchema.Statements),
+        new("rooms", 2, RoomSchema.ForApplications),
+        new("rooms", 3, RoomSchema.ForConversations),
+        new("files", 1, FileTables.Statements),
+        new("files", 2, FileTables.ForStores),
+        new("files", 3, FileTables.ForHashes),
         new("files", 4, FileTables.ForGivenUp),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
@@ -30,26 +39,32 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (kinds.All(kind => kind.Plan is null)) return;
-        context.Run(new("file-cleanup", "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
-        {
-            IsHere = () => Journal.Files.NeedsTidying || TakesItsShare(),
-            IsUrgent = () => Journal.Files.NeedsTidying,
-            FirstAfter = s_firstCleanUp,
-            StepMax = s_hourly,
-            RetryMax = TimeSpan.FromSeconds(30),
-            Clock = node.Clock,
-        });
-        if (rooms.Settings.JournalAge <= TimeSpan.Zero) return;
+        if (kinds.All(kind => kind.Plan is null))
+            return;
+        context.Run(
+            new("file-cleanup", "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
+            {
+                IsHere = () => Journal.Files.NeedsTidying || TakesItsShare(),
+                IsUrgent = () => Journal.Files.NeedsTidying,
+                FirstAfter = s_firstCleanUp,
+                StepMax = s_hourly,
+                RetryMax = TimeSpan.FromSeconds(30),
+                Clock = node.Clock,
+            }
+        );
+        if (rooms.Settings.JournalAge <= TimeSpan.Zero)
+            return;
         var expiry = new RoomExpiry(writer.EndingWith(context.System), rooms.Settings.JournalAge, s_soon, node.Clock);
-        context.Run(new("retention", "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
-        {
-            IsHere = TakesItsShare,
-            IsPaused = () => Journal.IsAway(),
-            FirstAfter = s_soon,
-            StepMax = s_hourly,
-            Clock = node.Clock,
-        });
+        context.Run(
+            new("retention", "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
+            {
+                IsHere = TakesItsShare,
+                IsPaused = () => Journal.IsAway(),
+                FirstAfter = s_soon,
+                StepMax = s_hourly,
+                Clock = node.Clock,
+            }
+        );
     }
 
     public override Task StoppedAsync()
@@ -80,5 +95,8 @@ internal sealed class RoomsFeature(NodeState node, RoomServices rooms, JournalSt
     private bool TakesItsShare() => TaskPlacement.TakesItsShare(node, kinds.Select(kind => kind.Plan?.Role));
 
     private IRoomRules? RulesOf(string key) =>
-        kinds.Where(kind => kind.Plan is not null).Select(kind => kind.NewRules(key)).FirstOrDefault(rules => rules is not null);
+        kinds
+            .Where(kind => kind.Plan is not null)
+            .Select(kind => kind.NewRules(key))
+            .FirstOrDefault(rules => rules is not null);
 }

@@ -35,9 +35,15 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     public static List<long> WindowOf(IReadOnlyList<long> lengths)
     {
         var byIsLong = lengths.ToLookup(length => length > EventsPerRoomMin);
-        var perRoom = Math.Max(EventsPerRoomMin, (EventsMax - byIsLong[false].Sum()) / Math.Max(1, byIsLong[true].Count()));
+        var perRoom = Math.Max(
+            EventsPerRoomMin,
+            (EventsMax - byIsLong[false].Sum()) / Math.Max(1, byIsLong[true].Count())
+        );
         var events = 0L;
-        return [.. lengths.Select(length => Math.Min(length, perRoom)).TakeWhile(length => (events += length) <= EventsMax)];
+        return
+        [
+            .. lengths.Select(length => Math.Min(length, perRoom)).TakeWhile(length => (events += length) <= EventsMax),
+        ];
     }
 
     /// <summary>The same rooms with their counts.</summary>
@@ -46,16 +52,37 @@ internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<
     {
         var unread = rooms.FindAll(room => room.Unread > 0);
         var window = WindowOf(unread.ConvertAll(room => room.Head - room.Read));
-        var spans = unread.Zip(window, (room, events) => new QueryKey(RoomJournal.IdOf(room.Room), room.Head - events, room.Head)).ToList();
-        if (spans.Count == 0) return rooms;
+        var spans = unread
+            .Zip(window, (room, events) => new QueryKey(RoomJournal.IdOf(room.Room), room.Head - events, room.Head))
+            .ToList();
+        if (spans.Count == 0)
+            return rooms;
 
         var author = new Wire.RoomEvent { User = user }.ToByteArray();
-        (string, object)[] values = [.. store.Sql.Keys(spans), ("oldest", oldest()), ("author", author), ("deleted", s_deleted)];
-        var candidates = await reader.ReadAsync(
-            new StoreStatement(_candidates, values) { IsLookup = true },
-            row => (Id: row.GetString(0), Said: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event))
+        (string, object)[] values =
+        [
+            .. store.Sql.Keys(spans),
+            ("oldest", oldest()),
+            ("author", author),
+            ("deleted", s_deleted),
+        ];
+        var candidates = await reader
+            .ReadAsync(new StoreStatement(_candidates, values) { IsLookup = true }, row =>
+                (
+                    Id: row.GetString(0),
+                    Said: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event
+                )
+            )
             .ConfigureAwait(false);
-        var ignored = candidates.Where(found => !Counts(found.Said, user)).CountBy(found => RoomJournal.RoomOf(found.Id)).ToDictionary();
-        return rooms.ConvertAll(room => room with { Unread = Math.Max(0, room.Unread - ignored.GetValueOrDefault(room.Room)) });
+        var ignored = candidates
+            .Where(found => !Counts(found.Said, user))
+            .CountBy(found => RoomJournal.RoomOf(found.Id))
+            .ToDictionary();
+        return rooms.ConvertAll(room =>
+            room with
+            {
+                Unread = Math.Max(0, room.Unread - ignored.GetValueOrDefault(room.Room)),
+            }
+        );
     }
 }

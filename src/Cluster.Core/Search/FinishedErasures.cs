@@ -16,25 +16,30 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
     private readonly string _erasures = store.Table("ac_erasure");
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"CREATE TABLE IF NOT EXISTS {Checked(store)}(one INTEGER PRIMARY KEY CHECK (one = 1), at BIGINT NOT NULL)",
-        $"INSERT INTO {Checked(store)} VALUES(1, 0) ON CONFLICT DO NOTHING",
-    ];
+        [
+            $"CREATE TABLE IF NOT EXISTS {Checked(store)}(one INTEGER PRIMARY KEY CHECK (one = 1), at BIGINT NOT NULL)",
+            $"INSERT INTO {Checked(store)} VALUES(1, 0) ON CONFLICT DO NOTHING",
+        ];
 
     /// <summary>Statements that have such segments rebuilt; none if no erasure has finished since the last ones ran.</summary>
     public async Task<List<StoreStatement>> MarksAsync(List<Segment> segments)
     {
-        var finished = await reader.ReadAsync(
-            new StoreStatement(
-                $"""
-                SELECT user_name, at FROM {_erasures} WHERE at IN (
-                    SELECT at FROM {_erasures}
-                    WHERE at > (SELECT at FROM {Checked(store)})
-                    AND at < (SELECT coalesce(min(at), {long.MaxValue}) FROM {_erasures} WHERE done = 0)
-                    ORDER BY at LIMIT {ErasuresAtOnce})
-                """),
-            row => (User: row.GetString(0), At: row.GetInt64(1))).ConfigureAwait(false);
-        if (finished.Count == 0) return [];
+        var finished = await reader
+            .ReadAsync(
+                new StoreStatement(
+                    $"""
+                    SELECT user_name, at FROM {_erasures} WHERE at IN (
+                        SELECT at FROM {_erasures}
+                        WHERE at > (SELECT at FROM {Checked(store)})
+                        AND at < (SELECT coalesce(min(at), {long.MaxValue}) FROM {_erasures} WHERE done = 0)
+                        ORDER BY at LIMIT {ErasuresAtOnce})
+                    """
+                ),
+                row => (User: row.GetString(0), At: row.GetInt64(1))
+            )
+            .ConfigureAwait(false);
+        if (finished.Count == 0)
+            return [];
 
         HashSet<long> ids = [];
         foreach (var (user, _) in finished)
@@ -58,9 +63,14 @@ internal sealed class FinishedErasures(StoreAddress store, StoreReader reader)
     private async Task<IEnumerable<long>> ListingAsync(Segment[] segments, uint key)
     {
         var byRow = segments.ToDictionary(segment => segment.RowOf(Segment.PartOf(key, segment.Parts)));
-        var parts = await reader.ReadAsync(
-            new StoreStatement($"SELECT id, data FROM {_tables.Parts} WHERE id IN ({string.Join(',', byRow.Keys)})"),
-            row => (Row: row.GetInt64(0), HasKey: !Postings.Find(row.GetFieldValue<byte[]>(1), key).IsEmpty)).ConfigureAwait(false);
+        var parts = await reader
+            .ReadAsync(
+                new StoreStatement(
+                    $"SELECT id, data FROM {_tables.Parts} WHERE id IN ({string.Join(',', byRow.Keys)})"
+                ),
+                row => (Row: row.GetInt64(0), HasKey: !Postings.Find(row.GetFieldValue<byte[]>(1), key).IsEmpty)
+            )
+            .ConfigureAwait(false);
         return parts.Where(part => part.HasKey).Select(part => byRow[part.Row].Id);
     }
 }

@@ -16,11 +16,14 @@ internal sealed class FoldTable
         using var reader = new StreamReader(typeof(FoldTable).Assembly.GetManifestResourceStream(Resource)!);
         while (reader.ReadLine() is { } line)
         {
-            if (line.StartsWith('#')) continue;
+            if (line.StartsWith('#'))
+                continue;
             var fields = line.Split(' ');
             var codes = Array.ConvertAll(fields[1..], CodeOf);
-            if (fields[0] == "pair") _pairs.Add((codes[0], codes[1]));
-            else Add(fields[0], codes);
+            if (fields[0] == "pair")
+                _pairs.Add((codes[0], codes[1]));
+            else
+                Add(fields[0], codes);
         }
     }
 
@@ -42,8 +45,10 @@ internal sealed class FoldTable
         for (var code = ends[0]; code <= ends[^1]; code++)
         {
             var target = range.EndsWith('+') ? char.ConvertFromUtf32(codes[0] + code - ends[0]) : same;
-            if (code <= char.MaxValue) _basic[code] = target;
-            else _supplementary[code] = target;
+            if (code <= char.MaxValue)
+                _basic[code] = target;
+            else
+                _supplementary[code] = target;
         }
     }
 }

@@ -29,22 +29,39 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     public async Task<List<long>> CandidatesAsync(List<Segment> segments)
     {
         // Before the parts: if a rebuild clears these rows later, the parts are either still there, or found missing.
-        var edited = await reader.ReadAsync(
-            new StoreStatement(
-                $"""
-                SELECT position FROM {tables.Edits} WHERE position > @after AND position <= @last
-                UNION ALL SELECT -1 WHERE (SELECT count(*) FROM {tables.Segments} WHERE live = 1 AND id IN ({string.Join(',', segments.Select(s => s.Id))})) < @count
-                """,
-                ("after", segments[^1].After), ("last", segments[0].Last), ("count", segments.Count)),
-            row => row.GetInt64(0)).ConfigureAwait(false);
-        if (edited.Contains(-1)) throw new IndexChangedException();
+        var edited = await reader
+            .ReadAsync(
+                new StoreStatement(
+                    $"""
+                    SELECT position FROM {tables.Edits} WHERE position > @after AND position <= @last
+                    UNION ALL SELECT -1 WHERE (SELECT count(*) FROM {tables.Segments} WHERE live = 1 AND id IN ({string.Join(
+                        ',',
+                        segments.Select(s => s.Id)
+                    )})) < @count
+                    """,
+                    ("after", segments[^1].After),
+                    ("last", segments[0].Last),
+                    ("count", segments.Count)
+                ),
+                row => row.GetInt64(0)
+            )
+            .ConfigureAwait(false);
+        if (edited.Contains(-1))
+            throw new IndexChangedException();
 
         var matching = await WithKeysAsync(segments).ConfigureAwait(false);
         var many = segments.FindAll(segment => matching[segment] is not { Count: <= FewMax });
         var parts = await PartsAsync(many.Select(segment => segment.RowOf(Segment.RoomsPart))).ConfigureAwait(false);
-        foreach (var segment in many) matching[segment] = Postings.InAny(parts[segment.RowOf(Segment.RoomsPart)], rooms, matching[segment]);
+        foreach (var segment in many)
+            matching[segment] = Postings.InAny(parts[segment.RowOf(Segment.RoomsPart)], rooms, matching[segment]);
 
-        return [.. matching.SelectMany(found => found.Value!.Select(offset => found.Key.After + offset)).Union(edited).OrderDescending()];
+        return
+        [
+            .. matching
+                .SelectMany(found => found.Value!.Select(offset => found.Key.After + offset))
+                .Union(edited)
+                .OrderDescending(),
+        ];
     }
 
     private static long RowOf(Segment segment, uint key) => segment.RowOf(Segment.PartOf(key, segment.Parts));
@@ -56,15 +73,26 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
         var matching = segments.ToDictionary(segment => segment, _ => (List<long>?)null);
         var isSample = _sampled < SampledPositions;
         _sampled += segments[0].Last - segments[^1].After;
-        foreach (var some in _bytes.OrderBy(key => key.Value).Select(key => key.Key).ToList().Chunk(isSample ? int.MaxValue : 2))
+        foreach (
+            var some in _bytes
+                .OrderBy(key => key.Value)
+                .Select(key => key.Key)
+                .ToList()
+                .Chunk(isSample ? int.MaxValue : 2)
+        )
         {
             var open = segments.FindAll(segment => matching[segment] is not { Count: <= CheckedMax });
-            var parts = await PartsAsync(open.SelectMany(segment => some.Select(key => RowOf(segment, key)))).ConfigureAwait(false);
+            var parts = await PartsAsync(open.SelectMany(segment => some.Select(key => RowOf(segment, key))))
+                .ConfigureAwait(false);
             foreach (var segment in open)
             {
-                foreach (var (key, list) in some.Select(key => (key, Postings.Find(parts[RowOf(segment, key)], key))).OrderBy(found => found.Item2.Length))
+                foreach (
+                    var (key, list) in some.Select(key => (key, Postings.Find(parts[RowOf(segment, key)], key)))
+                        .OrderBy(found => found.Item2.Length)
+                )
                 {
-                    if (isSample) _bytes[key] += list.Length;
+                    if (isSample)
+                        _bytes[key] += list.Length;
                     matching[segment] = Postings.Narrow(matching[segment], list.Span);
                 }
             }
@@ -76,10 +104,14 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
     private async Task<Dictionary<long, byte[]>> PartsAsync(IEnumerable<long> wanted)
     {
         var ids = wanted.ToHashSet();
-        if (ids.Count == 0) return [];
-        var parts = await reader.ReadAsync(
-            new StoreStatement($"SELECT id, data FROM {tables.Parts} WHERE id IN ({string.Join(',', ids)})"),
-            row => (row.GetInt64(0), row.GetFieldValue<byte[]>(1))).ConfigureAwait(false);
+        if (ids.Count == 0)
+            return [];
+        var parts = await reader
+            .ReadAsync(
+                new StoreStatement($"SELECT id, data FROM {tables.Parts} WHERE id IN ({string.Join(',', ids)})"),
+                row => (row.GetInt64(0), row.GetFieldValue<byte[]>(1))
+            )
+            .ConfigureAwait(false);
         return parts.Count == ids.Count ? parts.ToDictionary() : throw new IndexChangedException();
     }
 }

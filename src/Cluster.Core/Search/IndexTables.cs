@@ -25,56 +25,72 @@ internal sealed class IndexTables(StoreAddress store)
     public string Edits { get; private init; } = store.Table("ac_search2_edit");
 
     public IReadOnlyList<string> Statements =>
-    [
-        $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)",
-        $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
-        $"""
-        CREATE TABLE IF NOT EXISTS {Segments}(
-            id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL, last_position BIGINT NOT NULL, parts INTEGER NOT NULL,
-            messages BIGINT NOT NULL, oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL, rebuild_at BIGINT NOT NULL)
-        """,
-        $"CREATE TABLE IF NOT EXISTS {Parts}(id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)",
-        $"CREATE TABLE IF NOT EXISTS {Edits}(position {store.Sql.BigIntType} PRIMARY KEY)",
-    ];
+        [
+            $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)",
+            $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+            $"""
+                CREATE TABLE IF NOT EXISTS {Segments}(
+                    id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL, last_position BIGINT NOT NULL, parts INTEGER NOT NULL,
+                    messages BIGINT NOT NULL, oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL, rebuild_at BIGINT NOT NULL)
+                """,
+            $"CREATE TABLE IF NOT EXISTS {Parts}(id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)",
+            $"CREATE TABLE IF NOT EXISTS {Edits}(position {store.Sql.BigIntType} PRIMARY KEY)",
+        ];
 
     /// <summary>The live segments, the oldest first.</summary>
-    public Task<List<Segment>> LiveAsync(StoreReader reader) => reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full, rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
-            FROM {Segments} WHERE live = 1 ORDER BY after_position
-            """),
-        row => new Segment(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2))
-        {
-            Parts = row.GetInt32(3),
-            Messages = row.GetInt64(4),
-            Oldest = row.GetInt64(5),
-            Newest = row.GetInt64(6),
-            IsFull = row.GetInt32(7) == 1,
-            IsDue = row.GetBoolean(8),
-        });
+    public Task<List<Segment>> LiveAsync(StoreReader reader) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"""
+                SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full, rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
+                FROM {Segments} WHERE live = 1 ORDER BY after_position
+                """
+            ),
+            row => new Segment(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2))
+            {
+                Parts = row.GetInt32(3),
+                Messages = row.GetInt64(4),
+                Oldest = row.GetInt64(5),
+                Newest = row.GetInt64(6),
+                IsFull = row.GetInt32(7) == 1,
+                IsDue = row.GetBoolean(8),
+            }
+        );
 
     /// <summary>Marks the segments of a range in both indexes, and what replaces them.</summary>
     /// <remarks>Beyond an index it fences off a segment that is being built.</remarks>
-    public StoreStatement[] Hold(long first, long last) => [.. Both.SelectMany(index => (StoreStatement[])
-    [
-        new(
-            $"""
-            UPDATE {index.State} SET version = version +
-                CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {index.Segments} WHERE live = 1) THEN 1 ELSE 0 END
-            """,
-            ("last", last)),
-        new(
-            $"UPDATE {index.Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
-            ("first", first), ("last", last)),
-    ])];
+    public StoreStatement[] Hold(long first, long last) =>
+        [
+            .. Both.SelectMany(index =>
+                (StoreStatement[])
+                    [
+                        new(
+                            $"""
+                            UPDATE {index.State} SET version = version +
+                                CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {index.Segments} WHERE live = 1) THEN 1 ELSE 0 END
+                            """,
+                            ("last", last)
+                        ),
+                        new(
+                            $"UPDATE {index.Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
+                            ("first", first),
+                            ("last", last)
+                        ),
+                    ]
+            ),
+        ];
 
     /// <summary>Has the marked segments rebuilt now, and fences off one that is being built from the rows as they were.</summary>
-    public StoreStatement[] Release => [.. Both.SelectMany(index => (StoreStatement[])
-    [
-        new($"UPDATE {index.State} SET version = version + 1"),
-        new($"UPDATE {index.Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
-    ])];
+    public StoreStatement[] Release =>
+        [
+            .. Both.SelectMany(index =>
+                (StoreStatement[])
+                    [
+                        new($"UPDATE {index.State} SET version = version + 1"),
+                        new($"UPDATE {index.Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
+                    ]
+            ),
+        ];
 
     /// <summary>Counts the segments of both indexes that <see cref="Release"/> has marked and that are still stored.</summary>
     public string CountOutdated =>
@@ -83,11 +99,12 @@ internal sealed class IndexTables(StoreAddress store)
     private IndexTables[] Both => [new(store), Former(store)];
 
     /// <summary>The index of 0.2.1, which folds text differently. Only its nodes read and build it.</summary>
-    public static IndexTables Former(StoreAddress store) => new(store)
-    {
-        State = store.Table("ac_search_state"),
-        Segments = store.Table("ac_search_segment"),
-        Parts = store.Table("ac_search_part"),
-        Edits = store.Table("ac_search_edit"),
-    };
+    public static IndexTables Former(StoreAddress store) =>
+        new(store)
+        {
+            State = store.Table("ac_search_state"),
+            Segments = store.Table("ac_search_segment"),
+            Parts = store.Table("ac_search_part"),
+            Edits = store.Table("ac_search_edit"),
+        };
 }

@@ -15,73 +15,115 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     /// <summary>Reads the version that later calls expect. Returns the position up to which changes are noted.</summary>
     public async Task<long> LoadAsync()
     {
-        var state = await _line.ReadAsync(db =>
-            db.ReadAsync(row => (Version: row.GetInt64(0), Seen: row.GetInt64(1)), $"SELECT version, seen FROM {_tables.State}")).ConfigureAwait(false);
+        var state = await _line
+            .ReadAsync(db =>
+                db.ReadAsync(
+                    row => (Version: row.GetInt64(0), Seen: row.GetInt64(1)),
+                    $"SELECT version, seen FROM {_tables.State}"
+                )
+            )
+            .ConfigureAwait(false);
         _version = state[0].Version;
         return state[0].Seen;
     }
 
     /// <summary>Notes edits and deletions of messages, all of which happened up to <paramref name="seen"/>.</summary>
-    public Task NoteAsync(IEnumerable<(long Position, bool IsEdit)> changes, long seen, TimeSpan rebuildAfter) => CommitAsync(
-    [
-        .. changes.SelectMany(change => Note(change.Position, change.IsEdit, (long)rebuildAfter.TotalMilliseconds)),
-        new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
-    ]);
+    public Task NoteAsync(IEnumerable<(long Position, bool IsEdit)> changes, long seen, TimeSpan rebuildAfter) =>
+        CommitAsync([
+            .. changes.SelectMany(change => Note(change.Position, change.IsEdit, (long)rebuildAfter.TotalMilliseconds)),
+            new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
+        ]);
 
     /// <summary>Writes a segment that no search reads yet. Its id must be <see cref="NextId"/>.</summary>
     public async Task WriteAsync(Segment segment, byte[][] parts)
     {
-        await CommitAsync(
-        [
-            new(
-                $"INSERT INTO {_tables.Segments} VALUES(@id, 0, @after, @last, @parts, @messages, @oldest, @newest, @full, 0)",
-                ("id", segment.Id), ("after", segment.After), ("last", segment.Last), ("parts", segment.Parts), ("messages", segment.Messages),
-                ("oldest", segment.Oldest), ("newest", segment.Newest), ("full", segment.IsFull ? 1 : 0)),
-        ]).ConfigureAwait(false);
+        await CommitAsync([
+                new(
+                    $"INSERT INTO {_tables.Segments} VALUES(@id, 0, @after, @last, @parts, @messages, @oldest, @newest, @full, 0)",
+                    ("id", segment.Id),
+                    ("after", segment.After),
+                    ("last", segment.Last),
+                    ("parts", segment.Parts),
+                    ("messages", segment.Messages),
+                    ("oldest", segment.Oldest),
+                    ("newest", segment.Newest),
+                    ("full", segment.IsFull ? 1 : 0)
+                ),
+            ])
+            .ConfigureAwait(false);
         var insert = $"INSERT INTO {_tables.Parts} VALUES(@id, @data)";
         foreach (var some in parts.Index().Chunk(PartsPerCommit))
-            await CommitAsync(some.Select(part => new StoreStatement(insert, ("id", segment.RowOf(part.Index)), ("data", part.Item)))).ConfigureAwait(false);
+            await CommitAsync(
+                    some.Select(part => new StoreStatement(
+                        insert,
+                        ("id", segment.RowOf(part.Index)),
+                        ("data", part.Item)
+                    ))
+                )
+                .ConfigureAwait(false);
     }
 
     /// <summary>No segment has had it, since each write raises the version.</summary>
     public long NextId => _version + 1;
 
     /// <summary>Puts written segments in the place of others.</summary>
-    public Task ReplaceAsync(IEnumerable<Segment> replaced, IEnumerable<Segment> written, long seen) => CommitAsync(
-    [
-        .. replaced.SelectMany(old => (StoreStatement[])
-        [
-            new($"UPDATE {_tables.Segments} SET live = 0 WHERE id = @id", ("id", old.Id)),
-            new($"DELETE FROM {_tables.Edits} WHERE position > @after AND position <= @last", ("after", old.After), ("last", old.Last)),
-        ]),
-        .. written.Select(segment => new StoreStatement(
-            $"""
-            UPDATE {_tables.Segments} SET live = 1, rebuild_at = (
-                SELECT coalesce(min(rebuild_at), 0) FROM {_tables.Segments}
-                WHERE rebuild_at = {IndexTables.Held} AND last_position > @after AND after_position < @last)
-            WHERE id = @id
-            """,
-            ("id", segment.Id), ("after", segment.After), ("last", segment.Last))),
-        new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
-    ]);
+    public Task ReplaceAsync(IEnumerable<Segment> replaced, IEnumerable<Segment> written, long seen) =>
+        CommitAsync([
+            .. replaced.SelectMany(old =>
+                (StoreStatement[])
+                    [
+                        new($"UPDATE {_tables.Segments} SET live = 0 WHERE id = @id", ("id", old.Id)),
+                        new(
+                            $"DELETE FROM {_tables.Edits} WHERE position > @after AND position <= @last",
+                            ("after", old.After),
+                            ("last", old.Last)
+                        ),
+                    ]
+            ),
+            .. written.Select(segment => new StoreStatement(
+                $"""
+                UPDATE {_tables.Segments} SET live = 1, rebuild_at = (
+                    SELECT coalesce(min(rebuild_at), 0) FROM {_tables.Segments}
+                    WHERE rebuild_at = {IndexTables.Held} AND last_position > @after AND after_position < @last)
+                WHERE id = @id
+                """,
+                ("id", segment.Id),
+                ("after", segment.After),
+                ("last", segment.Last)
+            )),
+            new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
+        ]);
 
     /// <summary>Deletes the segments that were replaced, or that a writer left unfinished.</summary>
     public async Task TidyAsync(CancellationToken stop)
     {
-        var dead = await _line.ReadAsync(db => db.ReadAsync(
-            row => new Segment(row.GetInt64(0), 0, 0) { Parts = row.GetInt32(1) },
-            $"SELECT id, parts FROM {_tables.Segments} WHERE live = 0")).ConfigureAwait(false);
+        var dead = await _line
+            .ReadAsync(db =>
+                db.ReadAsync(
+                    row => new Segment(row.GetInt64(0), 0, 0) { Parts = row.GetInt32(1) },
+                    $"SELECT id, parts FROM {_tables.Segments} WHERE live = 0"
+                )
+            )
+            .ConfigureAwait(false);
         foreach (var segment in dead)
         {
             for (var left = segment.Parts; left > 0; left -= PartsPerCommit)
             {
                 stop.ThrowIfCancellationRequested();
                 var first = Math.Max(0, left - PartsPerCommit);
-                await CommitAsync(
-                [
-                    new($"DELETE FROM {_tables.Parts} WHERE id >= @first AND id < @end", ("first", segment.RowOf(first)), ("end", segment.RowOf(left))),
-                    new($"DELETE FROM {_tables.Segments} WHERE id = @id AND @first = 0", ("id", segment.Id), ("first", first)),
-                ]).ConfigureAwait(false);
+                await CommitAsync([
+                        new(
+                            $"DELETE FROM {_tables.Parts} WHERE id >= @first AND id < @end",
+                            ("first", segment.RowOf(first)),
+                            ("end", segment.RowOf(left))
+                        ),
+                        new(
+                            $"DELETE FROM {_tables.Segments} WHERE id = @id AND @first = 0",
+                            ("id", segment.Id),
+                            ("first", first)
+                        ),
+                    ])
+                    .ConfigureAwait(false);
             }
         }
     }
@@ -91,18 +133,22 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     {
         await LoadAsync().ConfigureAwait(false);
         var live = await _tables.LiveAsync(reader).ConfigureAwait(false);
-        if (live.Count > 0) await ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
+        if (live.Count > 0)
+            await ReplaceAsync(live, [], seen: 0).ConfigureAwait(false);
         await TidyAsync(stop).ConfigureAwait(false);
     }
 
     public async Task CommitAsync(IEnumerable<StoreStatement> statements)
     {
-        await _line.TransactAsync(async db =>
-        {
-            var fence = $"UPDATE {_tables.State} SET version = version + 1 WHERE version = @version";
-            if (await db.RunAsync(fence, ("version", _version)).ConfigureAwait(false) == 0) throw new IndexChangedException();
-            await db.RunAllAsync(statements).ConfigureAwait(false);
-        }).ConfigureAwait(false);
+        await _line
+            .TransactAsync(async db =>
+            {
+                var fence = $"UPDATE {_tables.State} SET version = version + 1 WHERE version = @version";
+                if (await db.RunAsync(fence, ("version", _version)).ConfigureAwait(false) == 0)
+                    throw new IndexChangedException();
+                await db.RunAllAsync(statements).ConfigureAwait(false);
+            })
+            .ConfigureAwait(false);
         _version++;
     }
 
@@ -115,8 +161,14 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
             UPDATE {_tables.Segments} SET rebuild_at = {store.Sql.NowMs} + @ms
             WHERE after_position < @position AND last_position >= @position AND rebuild_at = 0
             """,
-            ("position", position), ("ms", afterMs));
-        if (isEdit) yield return new($"INSERT INTO {_tables.Edits} VALUES(@position) ON CONFLICT DO NOTHING", ("position", position));
+            ("position", position),
+            ("ms", afterMs)
+        );
+        if (isEdit)
+            yield return new(
+                $"INSERT INTO {_tables.Edits} VALUES(@position) ON CONFLICT DO NOTHING",
+                ("position", position)
+            );
     }
 }
 

@@ -22,8 +22,10 @@ internal sealed record MessageQuery(string Typed)
     /// <summary>Made when it is first used, which is after the length of the text was checked.</summary>
     public SearchText Text => field ??= new SearchText(Typed);
 
-    public bool Matches(RoomItem item) => item.Event is SaidEvent { IsDeleted: false } said
-        && item.AtUnixMs >= Since && item.AtUnixMs < Until
+    public bool Matches(RoomItem item) =>
+        item.Event is SaidEvent { IsDeleted: false } said
+        && item.AtUnixMs >= Since
+        && item.AtUnixMs < Until
         && (Author.Length == 0 || said.User == Author)
         && (ReplyTo == 0 || said.Reply == ReplyTo)
         && Text.IsIn(SearchText.Of(said));
@@ -37,9 +39,7 @@ internal readonly record struct SearchHit(string Room, RoomItem Item, long Curso
 {
     /// <summary>Within one room, the cursor is the sequence number.</summary>
     public SearchHit(string room, RoomItem item)
-        : this(room, item, item.Seq)
-    {
-    }
+        : this(room, item, item.Seq) { }
 }
 
 /// <summary>Messages, the newest first.</summary>
@@ -55,7 +55,13 @@ internal sealed record MessagePage(IReadOnlyList<SearchHit> Found, long Before =
 internal interface IMessageSearch
 {
     /// <summary>In the chat rooms of which a user is a member, as far as the user may read them.</summary>
-    Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null);
+    Task<MessagePage> InRoomsOfAsync(
+        string user,
+        MessageQuery query,
+        long before,
+        int limit,
+        RoomFilter? allowed = null
+    );
 
     /// <summary>In one room, from the sequence number <paramref name="from"/> to the one below <paramref name="before"/>.</summary>
     Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit);

@@ -35,29 +35,45 @@ internal sealed class MessageSearch : IMessageSearch
     public bool ExpectsIndex { get; set; }
 
     public Task<MessagePage> InRoomsOfAsync(
-        string user, MessageQuery query, long before, int limit, RoomFilter? allowed = null) => HostException.OfStoreAsync(async () =>
-    {
-        var readable = await _journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
-        if (readable.Count == 0) return new MessagePage([]);
-        if (before == 0) before = long.MaxValue;
-        return await ByIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before).ConfigureAwait(false)
-            ?? await _scan.InRoomsOfAsync(user, readable, query, before, limit).ConfigureAwait(false);
-    });
-
-    public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) => HostException.OfStoreAsync(async () =>
-    {
-        var id = RoomJournal.IdOf(room);
-        from = Math.Max(from, query.ReplyTo);
-        // The position of the last event that may be read, and not of the next: the user may have been removed since.
-        if (before - from > Sizes.Small && await _rows.PositionAsync(id, before - 1).ConfigureAwait(false) is > 0 and var last)
+        string user,
+        MessageQuery query,
+        long before,
+        int limit,
+        RoomFilter? allowed = null
+    ) =>
+        HostException.OfStoreAsync(async () =>
         {
-            var page = new PageCollector(query, new() { [id] = from }, limit, Sizes.ReadsMax) { IsOfOneRoom = true };
-            if (await ByIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
-                return found with { Found = [.. found.Found.Where(hit => hit.Item.Seq < before)] };
-        }
+            var readable = await _journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
+            if (readable.Count == 0)
+                return new MessagePage([]);
+            if (before == 0)
+                before = long.MaxValue;
+            return await ByIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before)
+                .ConfigureAwait(false)
+                ?? await _scan.InRoomsOfAsync(user, readable, query, before, limit).ConfigureAwait(false);
+        });
 
-        return await _scan.InRoomAsync(room, query, before, from, limit, Sizes.ReadsMax).ConfigureAwait(false);
-    });
+    public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) =>
+        HostException.OfStoreAsync(async () =>
+        {
+            var id = RoomJournal.IdOf(room);
+            from = Math.Max(from, query.ReplyTo);
+            // The position of the last event that may be read, and not of the next: the user may have been removed since.
+            if (
+                before - from > Sizes.Small
+                && await _rows.PositionAsync(id, before - 1).ConfigureAwait(false) is > 0 and var last
+            )
+            {
+                var page = new PageCollector(query, new() { [id] = from }, limit, Sizes.ReadsMax)
+                {
+                    IsOfOneRoom = true,
+                };
+                if (await ByIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
+                    return found with { Found = [.. found.Found.Where(hit => hit.Item.Seq < before)] };
+            }
+
+            return await _scan.InRoomAsync(room, query, before, from, limit, Sizes.ReadsMax).ConfigureAwait(false);
+        });
 
     /// <summary>Null if too much of the journal is not indexed, and the rooms are to be read one by one.</summary>
     private async Task<MessagePage?> ByIndexAsync(PageCollector page, long before)
@@ -70,10 +86,13 @@ internal sealed class MessageSearch : IMessageSearch
             before = Math.Min(Math.Min(before, page.Reached), await _rows.HeadAsync().ConfigureAwait(false) + 1);
             var lowest = Math.Max(indexed + 1, before - Sizes.BacklogMax);
             var reachesIndex = lowest == indexed + 1;
-            if (!reachesIndex && (page.IsOfOneRoom || !ExpectsIndex)) return null;
+            if (!reachesIndex && (page.IsOfOneRoom || !ExpectsIndex))
+                return null;
             for (; before > lowest && page.WantsMore; before = Math.Max(lowest, before - Sizes.Small))
-                await CheckAsync(page, $"ordering < {before} AND ordering >= {Math.Max(lowest, before - Sizes.Small)}").ConfigureAwait(false);
-            if (!reachesIndex) return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
+                await CheckAsync(page, $"ordering < {before} AND ordering >= {Math.Max(lowest, before - Sizes.Small)}")
+                    .ConfigureAwait(false);
+            if (!reachesIndex)
+                return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
             try
             {
                 await InSegmentsAsync(page, segments, before).ConfigureAwait(false);
@@ -91,27 +110,43 @@ internal sealed class MessageSearch : IMessageSearch
     private async Task InSegmentsAsync(PageCollector page, List<Segment> all, long before)
     {
         var query = page.Query;
-        var segments = all.FindAll(segment => segment.After + 1 < before && segment.Newest >= query.Since && segment.Oldest < query.Until);
+        var segments = all.FindAll(segment =>
+            segment.After + 1 < before && segment.Newest >= query.Since && segment.Oldest < query.Until
+        );
         segments.Reverse();
-        var lookup = new IndexLookup(_tables, _reader, SearchKeys.Of(query), [.. page.Readable.Keys.Select(SearchKeys.OfRoom)]);
+        var lookup = new IndexLookup(
+            _tables,
+            _reader,
+            SearchKeys.Of(query),
+            [.. page.Readable.Keys.Select(SearchKeys.OfRoom)]
+        );
 
         // Both grow, because a common word fills the page from the first few candidates, and a rare one needs all segments.
         var checkedAtOnce = 32;
-        for (int done = 0, count = 1; done < segments.Count && page.WantsMore; done += count, count = Math.Min(4 * count, SegmentsAtOnce))
+        for (
+            int done = 0, count = 1;
+            done < segments.Count && page.WantsMore;
+            done += count, count = Math.Min(4 * count, SegmentsAtOnce)
+        )
         {
-            var candidates = await lookup.CandidatesAsync(segments[done..Math.Min(segments.Count, done + count)]).ConfigureAwait(false);
+            var candidates = await lookup
+                .CandidatesAsync(segments[done..Math.Min(segments.Count, done + count)])
+                .ConfigureAwait(false);
             candidates.RemoveAll(position => position >= before);
             for (var at = 0; at < candidates.Count && page.WantsMore; at += checkedAtOnce)
             {
                 checkedAtOnce = Math.Min(2 * checkedAtOnce, CandidatesAtOnce);
-                await CheckAsync(page, $"ordering IN ({string.Join(',', candidates.Skip(at).Take(checkedAtOnce))})").ConfigureAwait(false);
+                await CheckAsync(page, $"ordering IN ({string.Join(',', candidates.Skip(at).Take(checkedAtOnce))})")
+                    .ConfigureAwait(false);
             }
         }
     }
 
     /// <summary>The concatenation keeps the database from reading whole rooms by their index.</summary>
-    private Task<bool> CheckAsync(PageCollector page, string positions) => _rows.VisitAsync(
-        $"{positions} AND {_store.Sql.Among("(persistence_id || '')", "rooms")} AND created >= @oldest ORDER BY ordering DESC",
-        [("rooms", _store.Sql.List(page.Readable.Keys)), ("oldest", _journal.OldestTicks())],
-        page.Take);
+    private Task<bool> CheckAsync(PageCollector page, string positions) =>
+        _rows.VisitAsync(
+            $"{positions} AND {_store.Sql.Among("(persistence_id || '')", "rooms")} AND created >= @oldest ORDER BY ordering DESC",
+            [("rooms", _store.Sql.List(page.Readable.Keys)), ("oldest", _journal.OldestTicks())],
+            page.Take
+        );
 }

@@ -26,7 +26,8 @@ internal struct Postings
         while (!part.IsEmpty)
         {
             var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part.Span[sizeof(uint)..]));
-            if (BinaryPrimitives.ReadUInt32LittleEndian(part.Span) == key) return list;
+            if (BinaryPrimitives.ReadUInt32LittleEndian(part.Span) == key)
+                return list;
             part = part[(HeadBytes + list.Length)..];
         }
 
@@ -40,15 +41,18 @@ internal struct Postings
         if (offsets is null)
         {
             offsets = new(list.Length);
-            while (at < list.Length) offsets.Add(listed += Next(list, ref at));
+            while (at < list.Length)
+                offsets.Add(listed += Next(list, ref at));
             return offsets;
         }
 
         var span = CollectionsMarshal.AsSpan(offsets);
         foreach (var offset in span)
         {
-            while (listed < offset && at < list.Length) listed += Next(list, ref at);
-            if (listed == offset) span[kept++] = offset;
+            while (listed < offset && at < list.Length)
+                listed += Next(list, ref at);
+            if (listed == offset)
+                span[kept++] = offset;
         }
 
         CollectionsMarshal.SetCount(offsets, kept);
@@ -64,10 +68,11 @@ internal struct Postings
         {
             var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
             var isOfAKey = keys.Contains(BinaryPrimitives.ReadUInt32LittleEndian(part));
-            for (var (at, listed) = (0, 0L); isOfAKey && at < list.Length;)
+            for (var (at, listed) = (0, 0L); isOfAKey && at < list.Length; )
             {
                 listed += Next(list, ref at);
-                if (wanted is null || wanted.Contains(listed)) found.Add(listed);
+                if (wanted is null || wanted.Contains(listed))
+                    found.Add(listed);
             }
 
             part = part[(HeadBytes + list.Length)..];
@@ -79,11 +84,14 @@ internal struct Postings
     /// <summary>Appends an offset above 0, unless it is the last one again. Returns by how many bytes the list has grown.</summary>
     public int Add(long offset)
     {
-        if (offset == _last) return 0;
+        if (offset == _last)
+            return 0;
         var before = _bytes is null ? -HeadBytes : _length;
-        if (_bytes is null || _length + VarintMax > _bytes.Length) Array.Resize(ref _bytes, 2 * (_length + VarintMax));
+        if (_bytes is null || _length + VarintMax > _bytes.Length)
+            Array.Resize(ref _bytes, 2 * (_length + VarintMax));
         var rest = (ulong)(offset - _last);
-        for (; rest >= 0x80; rest >>= 7) _bytes[_length++] = (byte)(rest | 0x80);
+        for (; rest >= 0x80; rest >>= 7)
+            _bytes[_length++] = (byte)(rest | 0x80);
         _bytes[_length++] = (byte)rest;
         _last = offset;
         return _length - before;
@@ -106,7 +114,8 @@ internal struct Postings
         {
             var piece = list[at++];
             distance |= (long)(piece & 0x7f) << shift;
-            if (piece < 0x80) return distance;
+            if (piece < 0x80)
+                return distance;
         }
     }
 }

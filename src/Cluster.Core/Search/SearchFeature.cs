@@ -7,7 +7,12 @@ using ActorCluster.Storage;
 namespace ActorCluster.Search;
 
 /// <summary>Runs the indexer on the oldest member that has rooms and wants an index.</summary>
-internal sealed class SearchFeature(NodeState node, MessageSearch search, bool wantsIndex, IReadOnlyList<RoomKindFeature> kinds) : NodeFeature
+internal sealed class SearchFeature(
+    NodeState node,
+    MessageSearch search,
+    bool wantsIndex,
+    IReadOnlyList<RoomKindFeature> kinds
+) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
@@ -28,9 +33,13 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => Backlog > search.Sizes.BacklogMax
-        ? [$"The search index is being built: {100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog))} % done. Until then, searches are slower and take more pages."]
-        : [];
+    public override IEnumerable<string?> Warnings =>
+        Backlog > search.Sizes.BacklogMax
+            ?
+            [
+                $"The search index is being built: {100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog))} % done. Until then, searches are slower and take more pages.",
+            ]
+            : [];
 
     private bool HasRooms => kinds.Any(kind => kind.Plan is not null);
 
@@ -41,21 +50,28 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, bool w
     public override void Configure(NodeContext context)
     {
         search.ExpectsIndex = wantsIndex;
-        if (wantsIndex && HasRooms) node.Capabilities.Add(Indexes);
+        if (wantsIndex && HasRooms)
+            node.Capabilities.Add(Indexes);
         node.Meters.Show(
-            "search.backlog", "event", "The events that are not in the search index, on the node that builds it.", () => Backlog);
+            "search.backlog",
+            "event",
+            "The events that are not in the search index, on the node that builds it.",
+            () => Backlog
+        );
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (HasRooms) context.WhileServing.Start(stop => RunAsync(context.Tasks, stop), context.Log);
+        if (HasRooms)
+            context.WhileServing.Start(stop => RunAsync(context.Tasks, stop), context.Log);
     }
 
     private async Task RunAsync(TaskRunner tasks, CancellationToken stop)
     {
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
-        var task = new BackgroundTask(
-            "search-index", "The search index falls behind", search.Sizes.LookEvery, cancel => StepAsync(indexer, cancel))
+        var task = new BackgroundTask("search-index", "The search index falls behind", search.Sizes.LookEvery, cancel =>
+            StepAsync(indexer, cancel)
+        )
         {
             // If no node wants an index, each of them may drop it.
             IsHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !wantsIndex,

@@ -50,7 +50,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
 
         var settled = await SettledAsync(stop).ConfigureAwait(false);
         Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
-        if (segments.Count > 0 && (seen, settled) != _noted) await NoteChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
+        if (segments.Count > 0 && (seen, settled) != _noted)
+            await NoteChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
         _noted = (seen, settled);
 
         var outdated = segments.Find(segment => segment.IsDue) ?? await ShrunkenAsync(segments).ConfigureAwait(false);
@@ -61,7 +62,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
         {
             // Past what the retention has emptied.
             var first = Math.Max(after + 1, await _rows.NextAsync(after).ConfigureAwait(false));
-            var segment = await WriteAsync(after, Math.Min(settled, first - 1 + _sizes.Full), isFull, stop).ConfigureAwait(false);
+            var segment = await WriteAsync(after, Math.Min(settled, first - 1 + _sizes.Full), isFull, stop)
+                .ConfigureAwait(false);
             await _writer.ReplaceAsync(replaced, [segment], settled).ConfigureAwait(false);
         }
 
@@ -79,7 +81,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     {
         var former = IndexTables.Former(_store);
         var any = new StoreStatement($"SELECT id FROM {former.Segments} LIMIT 1");
-        if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is []) return;
+        if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is [])
+            return;
         await using var writer = new IndexWriter(_store, former);
         await writer.DropAsync(_reader, stop).ConfigureAwait(false);
     }
@@ -100,18 +103,36 @@ internal sealed class SearchIndexer : IAsyncDisposable
         {
             var last = Math.Min(settled, seen + _sizes.Full);
             List<(long Position, bool IsEdit)> changes = [];
-            foreach (var room in (await _rows.ChangesAsync(seen, last).ConfigureAwait(false)).GroupBy(row => row.Id, row => row.Change))
+            foreach (
+                var room in (await _rows.ChangesAsync(seen, last).ConfigureAwait(false)).GroupBy(
+                    row => row.Id,
+                    row => row.Change
+                )
+            )
             {
                 stop.ThrowIfCancellationRequested();
                 var edited = room.OfType<EditedEvent>().Select(edit => edit.Of).ToHashSet();
-                var rows = await _rows.PositionsAsync(room.Key, room.OfType<ChangedEvent>().Select(change => change.Of)).ConfigureAwait(false);
-                changes.AddRange(rows.Where(row => row.Position <= segments[^1].Last).Select(row => (row.Position, edited.Contains(row.Seq))));
+                var rows = await _rows
+                    .PositionsAsync(room.Key, room.OfType<ChangedEvent>().Select(change => change.Of))
+                    .ConfigureAwait(false);
+                changes.AddRange(
+                    rows.Where(row => row.Position <= segments[^1].Last)
+                        .Select(row => (row.Position, edited.Contains(row.Seq)))
+                );
             }
 
             // One deletion is enough to have its segment rebuilt.
-            changes = [.. changes.DistinctBy(change => change.IsEdit ? change.Position : ~segments.FindIndex(segment => change.Position <= segment.Last))];
+            changes =
+            [
+                .. changes.DistinctBy(change =>
+                    change.IsEdit ? change.Position : ~segments.FindIndex(segment => change.Position <= segment.Last)
+                ),
+            ];
             var commits = changes.Chunk(ChangesPerCommit).ToList();
-            foreach (var some in commits) await _writer.NoteAsync(some, some == commits[^1] ? last : seen, _sizes.RebuildAfter).ConfigureAwait(false);
+            foreach (var some in commits)
+                await _writer
+                    .NoteAsync(some, some == commits[^1] ? last : seen, _sizes.RebuildAfter)
+                    .ConfigureAwait(false);
             seen = last;
         }
     }
@@ -119,7 +140,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     /// <summary>The segment whose turn it is, if the retention has removed messages from its range.</summary>
     private async Task<Segment?> ShrunkenAsync(List<Segment> segments)
     {
-        if (segments.Count == 0 || Stopwatch.GetElapsedTime(_comparedAt) < _sizes.CompareEvery) return null;
+        if (segments.Count == 0 || Stopwatch.GetElapsedTime(_comparedAt) < _sizes.CompareEvery)
+            return null;
         var segment = segments.Find(later => later.After > _compared) ?? segments[0];
         _compared = segment.After;
         _comparedAt = Stopwatch.GetTimestamp();
@@ -146,13 +168,16 @@ internal sealed class SearchIndexer : IAsyncDisposable
             stop.ThrowIfCancellationRequested();
             var before = builder.Messages;
             var page = $"ordering > @after AND ordering <= @last ORDER BY ordering LIMIT {_sizes.Small}";
-            var isWhole = await _rows.VisitAsync(page, [("after", reached), ("last", last)], row =>
-            {
-                builder.Add(row.Position, row.Id, row.Stored);
-                reached = row.Position;
-                return builder.Bytes < _sizes.BytesMax;
-            }).ConfigureAwait(false);
-            if (isWhole && builder.Messages - before < _sizes.Small) reached = last;
+            var isWhole = await _rows
+                .VisitAsync(page, [("after", reached), ("last", last)], row =>
+                {
+                    builder.Add(row.Position, row.Id, row.Stored);
+                    reached = row.Position;
+                    return builder.Bytes < _sizes.BytesMax;
+                })
+                .ConfigureAwait(false);
+            if (isWhole && builder.Messages - before < _sizes.Small)
+                reached = last;
         }
 
         var (segment, parts) = builder.Finish(_writer.NextId, reached);

@@ -19,13 +19,19 @@ internal static class SearchKeys
     public static void Collect(SaidEvent said, List<uint> keys)
     {
         keys.Add(OfAuthor(said.User));
-        if (said.Reply > 0) keys.Add(OfReply(said.Reply));
+        if (said.Reply > 0)
+            keys.Add(OfReply(said.Reply));
         var text = TextFold.Of(SearchText.Of(said)).AsSpan();
         for (var start = 0; start < text.Length; start++)
         {
-            for (var length = 1; length <= GramMax && start + length <= text.Length && text[start + length - 1] != ' '; length++)
+            for (
+                var length = 1;
+                length <= GramMax && start + length <= text.Length && text[start + length - 1] != ' ';
+                length++
+            )
             {
-                if (IsListed(text.Slice(start, length))) keys.Add(Hash('t', text.Slice(start, length)));
+                if (IsListed(text.Slice(start, length)))
+                    keys.Add(Hash('t', text.Slice(start, length)));
             }
         }
     }
@@ -34,15 +40,17 @@ internal static class SearchKeys
     public static List<uint> Of(MessageQuery query)
     {
         // The words take turns, so that a long one leaves keys for the others.
-        var keys = query.Text.Words
-            .SelectMany(word => GramsOf(word).Index())
+        var keys = query
+            .Text.Words.SelectMany(word => GramsOf(word).Index())
             .OrderBy(gram => gram.Index)
             .Select(gram => Hash('t', gram.Item))
             .Distinct()
             .Take(OfTextMax)
             .ToList();
-        if (query.Author.Length > 0) keys.Add(OfAuthor(query.Author));
-        if (query.ReplyTo > 0) keys.Add(OfReply(query.ReplyTo));
+        if (query.Author.Length > 0)
+            keys.Add(OfAuthor(query.Author));
+        if (query.ReplyTo > 0)
+            keys.Add(OfReply(query.ReplyTo));
         return keys;
     }
 
@@ -54,8 +62,11 @@ internal static class SearchKeys
     {
         var length = Math.Min(GramMax, word.Length);
         var last = word.Length - length;
-        return Enumerable.Range(0, last + 1).OrderBy(start => start != 0 && start != last)
-            .Select(start => word.Substring(start, length)).Where(gram => IsListed(gram));
+        return Enumerable
+            .Range(0, last + 1)
+            .OrderBy(start => start != 0 && start != last)
+            .Select(start => word.Substring(start, length))
+            .Where(gram => IsListed(gram));
     }
 
     private static uint OfReply(long seq) => Hash('q', $"{seq}");
@@ -63,7 +74,8 @@ internal static class SearchKeys
     private static uint Hash(char kind, ReadOnlySpan<char> text)
     {
         ulong hash = kind;
-        foreach (var character in text) hash = ((hash << 16) ^ (hash >> 48) ^ character) * 0x9e3779b97f4a7c15;
+        foreach (var character in text)
+            hash = ((hash << 16) ^ (hash >> 48) ^ character) * 0x9e3779b97f4a7c15;
         return (uint)(hash >> 32);
     }
 }

@@ -33,13 +33,14 @@ public sealed record SearchQuery
     /// <summary>The size of the page, 1 to 100; 20 by default.</summary>
     public int Limit { get; init; } = 20;
 
-    internal MessageQuery ToQuery() => new(Text)
-    {
-        Author = Author is null ? "" : ChatNames.User(Author),
-        ReplyTo = ReplyTo,
-        Since = Since?.ToUnixTimeMilliseconds() ?? 0,
-        Until = Until?.ToUnixTimeMilliseconds() ?? long.MaxValue,
-    };
+    internal MessageQuery ToQuery() =>
+        new(Text)
+        {
+            Author = Author is null ? "" : ChatNames.User(Author),
+            ReplyTo = ReplyTo,
+            Since = Since?.ToUnixTimeMilliseconds() ?? 0,
+            Until = Until?.ToUnixTimeMilliseconds() ?? long.MaxValue,
+        };
 }
 
 /// <summary>A page of search results.</summary>

@@ -28,23 +28,34 @@ internal sealed class SegmentBuilder(long after)
     public void Add(long position, string room, StoredEvent? message)
     {
         Messages++;
-        if (message?.Event is not SaidEvent { IsDeleted: false } said) return;
+        if (message?.Event is not SaidEvent { IsDeleted: false } said)
+            return;
         _oldest = Math.Min(_oldest, message.AtUnixMs);
         _newest = Math.Max(_newest, message.AtUnixMs);
         CollectionsMarshal.GetValueRefOrAddDefault(_rooms, SearchKeys.OfRoom(room), out _).Add(position - after);
         _keys.Clear();
         SearchKeys.Collect(said, _keys);
-        foreach (var key in _keys) Bytes += CollectionsMarshal.GetValueRefOrAddDefault(_lists, key, out _).Add(position - after);
+        foreach (var key in _keys)
+            Bytes += CollectionsMarshal.GetValueRefOrAddDefault(_lists, key, out _).Add(position - after);
     }
 
     /// <summary>The segment, and its parts by their numbers.</summary>
     public (Segment Segment, byte[][] Parts) Finish(long id, long last)
     {
         var parts = new ArrayBufferWriter<byte>[Math.Min(2 + (Bytes / PartBytes), Segment.PartsMax)];
-        for (var part = 0; part < parts.Length; part++) parts[part] = new ArrayBufferWriter<byte>();
-        foreach (var (key, list) in _rooms) list.WriteTo(parts[Segment.RoomsPart], key);
-        foreach (var (key, list) in _lists) list.WriteTo(parts[Segment.PartOf(key, parts.Length)], key);
-        var segment = new Segment(id, after, last) { Parts = parts.Length, Messages = Messages, Oldest = _oldest, Newest = _newest };
+        for (var part = 0; part < parts.Length; part++)
+            parts[part] = new ArrayBufferWriter<byte>();
+        foreach (var (key, list) in _rooms)
+            list.WriteTo(parts[Segment.RoomsPart], key);
+        foreach (var (key, list) in _lists)
+            list.WriteTo(parts[Segment.PartOf(key, parts.Length)], key);
+        var segment = new Segment(id, after, last)
+        {
+            Parts = parts.Length,
+            Messages = Messages,
+            Oldest = _oldest,
+            Newest = _newest,
+        };
         return (segment, [.. parts.Select(part => part.WrittenSpan.ToArray())]);
     }
 }

@@ -22,15 +22,20 @@ internal static class TextFold
     /// <summary>All white space becomes a space. Voiced kana and Hangul syllables are decomposed.</summary>
     public static string Of(string text)
     {
-        if (Ascii.IsValid(text) && !text.AsSpan().ContainsAnyInRange('\t', '\r')) return text.ToLowerInvariant();
+        if (Ascii.IsValid(text) && !text.AsSpan().ContainsAnyInRange('\t', '\r'))
+            return text.ToLowerInvariant();
         var table = FoldTable.Shared;
         var folded = new StringBuilder(text.Length);
         foreach (var rune in text.EnumerateRunes())
         {
-            if (table[rune.Value] is { } target) folded.Append(target);
-            else if (rune.Value is >= FirstSyllable and <= LastSyllable) AppendJamo(folded, rune.Value - FirstSyllable);
-            else if (rune.IsBmp) folded.Append((char)rune.Value);
-            else folded.Append(rune.ToString());
+            if (table[rune.Value] is { } target)
+                folded.Append(target);
+            else if (rune.Value is >= FirstSyllable and <= LastSyllable)
+                AppendJamo(folded, rune.Value - FirstSyllable);
+            else if (rune.IsBmp)
+                folded.Append((char)rune.Value);
+            else
+                folded.Append(rune.ToString());
         }
 
         return folded.ToString();
@@ -41,7 +46,8 @@ internal static class TextFold
     {
         for (var at = text.IndexOf(word); at >= 0; at = text.IndexOf(word))
         {
-            if (!Continues(word, text[(at + word.Length)..])) return true;
+            if (!Continues(word, text[(at + word.Length)..]))
+                return true;
             text = text[(at + 1)..];
         }
 
@@ -52,15 +58,19 @@ internal static class TextFold
     {
         folded.Append((char)(FirstLead + (syllable / (Vowels * Trails))));
         folded.Append((char)(FirstVowel + (syllable / Trails % Vowels)));
-        if (syllable % Trails > 0) folded.Append((char)(NoTrail + (syllable % Trails)));
+        if (syllable % Trails > 0)
+            folded.Append((char)(NoTrail + (syllable % Trails)));
     }
 
     /// <summary>Whether the rest of a text begins with a part of the word's last letter or syllable.</summary>
     private static bool Continues(string word, ReadOnlySpan<char> rest)
     {
-        if (rest.IsEmpty || char.IsAscii(rest[0])) return false;
-        if (rest[0] is '\u3099' or '\u309a') return true; // Kana voicing marks
-        if (rest[0] is (>= '\u1161' and <= '\u11ff') or (>= '\ud7b0' and <= '\ud7fb')) return true; // Hangul vowels and finals
+        if (rest.IsEmpty || char.IsAscii(rest[0]))
+            return false;
+        if (rest[0] is '\u3099' or '\u309a')
+            return true; // Kana voicing marks
+        if (rest[0] is (>= '\u1161' and <= '\u11ff') or (>= '\ud7b0' and <= '\ud7fb'))
+            return true; // Hangul vowels and finals
         Rune.DecodeLastFromUtf16(word, out var last, out _);
         Rune.DecodeFromUtf16(rest, out var next, out _);
         return FoldTable.Shared.IsPair(last.Value, next.Value);

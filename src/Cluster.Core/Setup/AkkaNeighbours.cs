@@ -18,12 +18,18 @@ internal static class AkkaNeighbours
     public static IEnumerable<string> Settle(AkkaConfigurationBuilder akka)
     {
         // WithRemoting chooses the remote provider, which beats the one in our settings.
-        if (akka.ActorRefProvider is not { HasValue: true, Value: ProviderSelection.Custom }) akka.WithActorRefProvider(ProviderSelection.Cluster.Instance);
+        if (akka.ActorRefProvider is not { HasValue: true, Value: ProviderSelection.Custom })
+            akka.WithActorRefProvider(ProviderSelection.Cluster.Instance);
         var present = akka.Configuration.GetOrElse(Config.Empty);
-        if (HidesOurSharding(present) is { Length: > 0 } ours) akka.AddHocon(ours, HoconAddMode.Prepend);
-        if (!present.HasPath(SeedNodes) || present.GetStringList(SeedNodes).Count == 0) return [];
+        if (HidesOurSharding(present) is { Length: > 0 } ours)
+            akka.AddHocon(ours, HoconAddMode.Prepend);
+        if (!present.HasPath(SeedNodes) || present.GetStringList(SeedNodes).Count == 0)
+            return [];
         akka.AddHocon($"{SeedNodes} = []", HoconAddMode.Prepend);
-        return [$"{SeedNodes} is ignored: nodes find each other through the database, and a first seed node would form a second cluster. Remove it."];
+        return
+        [
+            $"{SeedNodes} is ignored: nodes find each other through the database, and a first seed node would form a second cluster. Remove it.",
+        ];
     }
 
     /// <summary>
@@ -32,14 +38,19 @@ internal static class AkkaNeighbours
     /// </summary>
     private static string HidesOurSharding(Config present)
     {
-        if (!present.HasPath("akka.cluster.sharding.guardian-name")) return ""; // Only the reference settings name it.
+        if (!present.HasPath("akka.cluster.sharding.guardian-name"))
+            return ""; // Only the reference settings name it.
         var stock = ClusterSharding.DefaultConfig().WithFallback(ClusterSingleton.DefaultConfig());
-        return string.Join('\n',
+        return string.Join(
+            '\n',
             from key in KeysOf(ShardRegions.Tuning.Root, "")
             where present.HasPath(key) && stock.HasPath(key) && present.GetString(key) == stock.GetString(key)
-            select $"{key} = \"{ShardRegions.Tuning.GetString(key)}\"");
+            select $"{key} = \"{ShardRegions.Tuning.GetString(key)}\""
+        );
     }
 
     private static IEnumerable<string> KeysOf(HoconValue value, string path) =>
-        value.IsObject() ? value.GetObject().Items.SelectMany(item => KeysOf(item.Value, $"{path}.{item.Key}")) : [path[1..]];
+        value.IsObject()
+            ? value.GetObject().Items.SelectMany(item => KeysOf(item.Value, $"{path}.{item.Key}"))
+            : [path[1..]];
 }

@@ -14,22 +14,37 @@ public static class ChatRoomsDecoration
     public static IServiceCollection DecorateChatRooms<TDecorator>(this IServiceCollection services)
         where TDecorator : class, IChatRooms
     {
-        var inner = services.AddClusterServices().Last(service => service.ServiceType == typeof(IChatRooms) && !service.IsKeyedService);
+        var inner = services
+            .AddClusterServices()
+            .Last(service => service.ServiceType == typeof(IChatRooms) && !service.IsKeyedService);
         var key = new object();
         services.Remove(inner);
         services.Add(WithKey(inner, key));
-        services.Add(new ServiceDescriptor(
-            typeof(IChatRooms),
-            provider => ActivatorUtilities.CreateInstance<TDecorator>(provider, provider.GetRequiredKeyedService<IChatRooms>(key)),
-            inner.Lifetime));
+        services.Add(
+            new ServiceDescriptor(
+                typeof(IChatRooms),
+                provider =>
+                    ActivatorUtilities.CreateInstance<TDecorator>(
+                        provider,
+                        provider.GetRequiredKeyedService<IChatRooms>(key)
+                    ),
+                inner.Lifetime
+            )
+        );
         return services;
     }
 
     /// <summary>The container still creates and disposes the inner service.</summary>
-    private static ServiceDescriptor WithKey(ServiceDescriptor service, object key) => service switch
-    {
-        { ImplementationInstance: { } instance } => new(service.ServiceType, key, instance),
-        { ImplementationFactory: { } create } => new(service.ServiceType, key, (provider, _) => create(provider), service.Lifetime),
-        _ => new(service.ServiceType, key, service.ImplementationType!, service.Lifetime),
-    };
+    private static ServiceDescriptor WithKey(ServiceDescriptor service, object key) =>
+        service switch
+        {
+            { ImplementationInstance: { } instance } => new(service.ServiceType, key, instance),
+            { ImplementationFactory: { } create } => new(
+                service.ServiceType,
+                key,
+                (provider, _) => create(provider),
+                service.Lifetime
+            ),
+            _ => new(service.ServiceType, key, service.ImplementationType!, service.Lifetime),
+        };
 }

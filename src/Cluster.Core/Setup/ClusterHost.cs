@@ -24,7 +24,8 @@ public static class ClusterHost
     /// An exception of the application passes through unchanged. So does a rejected start under <c>WebApplicationFactory</c>, where the
     /// host is built only once. A host without a node, such as one with only the SignalR backplane, is rebuilt when Akka.Cluster downs it.
     /// </remarks>
-    public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) => RunAsync(args, build, CancellationToken.None);
+    public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) =>
+        RunAsync(args, build, CancellationToken.None);
 
     /// <summary>The same for a process that is stopped by other means than a signal, as a service of Windows is.</summary>
     public static async Task<int> RunAsync(string[] args, Func<string[], IHost> build, CancellationToken stop)
@@ -49,13 +50,17 @@ public static class ClusterHost
                 await Console.Error.WriteLineAsync(rejected.Message).ConfigureAwait(false);
                 return rejected.ExitCode;
             }
-            if (run.End is not { } end || stopped.IsCancellationRequested) return ExitCodes.Left;
-            if (!end.Restarts || !run.MayRejoin) return end.ExitCode;
-            pause = Stopwatch.GetElapsedTime(since) >= SteadyAfter
-                ? TimeSpan.Zero
-                : TimeSpan.FromSeconds(Math.Clamp(2 * pause.TotalSeconds, 0.5, PauseMax.TotalSeconds));
+            if (run.End is not { } end || stopped.IsCancellationRequested)
+                return ExitCodes.Left;
+            if (!end.Restarts || !run.MayRejoin)
+                return end.ExitCode;
+            pause =
+                Stopwatch.GetElapsedTime(since) >= SteadyAfter
+                    ? TimeSpan.Zero
+                    : TimeSpan.FromSeconds(Math.Clamp(2 * pause.TotalSeconds, 0.5, PauseMax.TotalSeconds));
             await Task.Delay(pause, stopped.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (stopped.IsCancellationRequested) return ExitCodes.Left;
+            if (stopped.IsCancellationRequested)
+                return ExitCodes.Left;
         }
 
         // The host listens to these itself while there is one; between two of them nobody else would.

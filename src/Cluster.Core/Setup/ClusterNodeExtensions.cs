@@ -25,15 +25,21 @@ public static class ClusterNodeExtensions
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     /// <remarks>Sets <c>akka.*</c> keys only where the program has not: its own values win.</remarks>
     public static AkkaConfigurationBuilder WithClusterNode(
-        this AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults = null) =>
-        AddNode(akka, section, defaults, complete: null);
+        this AkkaConfigurationBuilder akka,
+        IConfigurationSection section,
+        Action<ClusterOptions>? defaults = null
+    ) => AddNode(akka, section, defaults, complete: null);
 
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="section">The settings.</param>
     /// <param name="defaults">Runs before they are bound.</param>
     /// <param name="complete">Runs after that.</param>
     internal static AkkaConfigurationBuilder AddNode(
-        AkkaConfigurationBuilder akka, IConfigurationSection section, Action<ClusterOptions>? defaults, Action<ClusterOptions>? complete)
+        AkkaConfigurationBuilder akka,
+        IConfigurationSection section,
+        Action<ClusterOptions>? defaults,
+        Action<ClusterOptions>? complete
+    )
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
@@ -44,45 +50,71 @@ public static class ClusterNodeExtensions
         var imported = NodeImport.Read(options, section);
         var unfit = ClusterOptionsBinder.Bind(options, imported.Settings);
         var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, section);
-        if (imported.Hosts.Count > 0) options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
+        if (imported.Hosts.Count > 0)
+            options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
         complete?.Invoke(options);
         options.Node.Name = ReplicaName.Of(options.Node.Name);
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
-        string[] faults = [.. unfit, .. unread, .. NodeImport.Faults(imported, options), .. ClusterOptionsValidator.Faults(options)];
-        if (faults.Length > 0) throw new ClusterStartException(string.Join('\n', faults));
+        string[] faults =
+        [
+            .. unfit,
+            .. unread,
+            .. NodeImport.Faults(imported, options),
+            .. ClusterOptionsValidator.Faults(options),
+        ];
+        if (faults.Length > 0)
+            throw new ClusterStartException(string.Join('\n', faults));
         var state = new NodeState(options.ForRuntime(), ownsCluster: true);
         var known = new KnownStore(options.Data, state.Store);
-        var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(state, controllers, ClusterSecret.Of(options.Secrets), known));
+        var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(
+            state,
+            controllers,
+            ClusterSecret.Of(options.Secrets),
+            known
+        ));
         node.Doubts.AddRange([.. doubts, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Ways);
-        CoreFeatures.Add(akka, node, new OptionsFeature(state, options, section.Path, node.Doubts) { Ignored = ignored, Imported = imported.Keys });
+        CoreFeatures.Add(
+            akka,
+            node,
+            new OptionsFeature(state, options, section.Path, node.Doubts)
+            {
+                Ignored = ignored,
+                Imported = imported.Keys,
+            }
+        );
         return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));
     }
 
     /// <summary>Hosts chat rooms on every node. The application calls them through <see cref="IChatRooms"/>.</summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) => Enable<ChatFeature>(akka, role: null);
+    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) =>
+        Enable<ChatFeature>(akka, role: null);
 
     /// <summary>Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.</summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
     /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">Settings are invalid, or there is no SQLite or PostgreSQL database to use.</exception>
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) => Enable<ChatFeature>(akka, role);
+    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) =>
+        Enable<ChatFeature>(akka, role);
 
     /// <summary>Hosts conferences on every node. The application calls them through <see cref="IConferences"/>.</summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka) => Enable<ConferencesFeature>(akka, role: null);
+    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka) =>
+        Enable<ConferencesFeature>(akka, role: null);
 
     /// <summary>Hosts conferences on the members that have a role. Other nodes that make this call reach them there.</summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
     /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka, string? role) => Enable<ConferencesFeature>(akka, role);
+    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka, string? role) =>
+        Enable<ConferencesFeature>(akka, role);
 
     /// <summary>Hosts the records of who is online on every node. The application calls them through <see cref="IPresence"/>.</summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) => Enable<PresenceFeature>(akka, role: null);
+    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) =>
+        Enable<PresenceFeature>(akka, role: null);
 
     /// <summary>
     /// Hosts the records of who is online on the members that have a role. Other nodes that make this call reach them there.
@@ -90,7 +122,8 @@ public static class ClusterNodeExtensions
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
     /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) => Enable<PresenceFeature>(akka, role);
+    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) =>
+        Enable<PresenceFeature>(akka, role);
 
     /// <summary>
     /// Adds ActorCluster's journal and snapshot store to an existing cluster. The default plugins stay as they are: an actor

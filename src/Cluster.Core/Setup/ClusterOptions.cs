@@ -111,17 +111,18 @@ public sealed class ClusterOptions : ISettingsRoot
     internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 
     /// <summary>The part that the runtime reads. It shares its sections with these options.</summary>
-    internal RuntimeOptions ForRuntime() => new()
-    {
-        Node = Node,
-        Store = Store,
-        Downing = Downing,
-        Failover = Failover,
-        Jobs = Jobs,
-        Hosts = Hosts,
-        Affinity = Affinity,
-        Descriptions = Descriptions,
-    };
+    internal RuntimeOptions ForRuntime() =>
+        new()
+        {
+            Node = Node,
+            Store = Store,
+            Downing = Downing,
+            Failover = Failover,
+            Jobs = Jobs,
+            Hosts = Hosts,
+            Affinity = Affinity,
+            Descriptions = Descriptions,
+        };
 }
 
 /// <summary>Which node's media server a conference uses. The same on every node.</summary>

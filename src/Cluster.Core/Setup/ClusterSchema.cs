@@ -21,13 +21,29 @@ internal static class ClusterSchema
 {
     public static IReadOnlyList<Migration> All { get; } =
     [
-        .. DatabaseCheck.Schema, .. JournalFeature.Tables, .. RoomsFeature.Tables, .. PresenceFeature.Tables, .. ConferencesFeature.Tables,
-        .. JobsFeature.Tables, .. BackupsFeature.Tables, .. LegacyFeature.Tables, .. DiagnosticsFeature.Tables, .. AdminFeature.Tables,
-        .. SearchFeature.Tables, .. UserDataFeature.Tables, .. UsageFeature.Tables,
-        .. FeedFeature.Tables, .. EntityKindsFeature.Tables, .. TaskReportFeature.Tables,
+        .. DatabaseCheck.Schema,
+        .. JournalFeature.Tables,
+        .. RoomsFeature.Tables,
+        .. PresenceFeature.Tables,
+        .. ConferencesFeature.Tables,
+        .. JobsFeature.Tables,
+        .. BackupsFeature.Tables,
+        .. LegacyFeature.Tables,
+        .. DiagnosticsFeature.Tables,
+        .. AdminFeature.Tables,
+        .. SearchFeature.Tables,
+        .. UserDataFeature.Tables,
+        .. UsageFeature.Tables,
+        .. FeedFeature.Tables,
+        .. EntityKindsFeature.Tables,
+        .. TaskReportFeature.Tables,
     ];
 
     /// <summary>Prepares a database as a node's start does.</summary>
-    public static Task PrepareAsync(StoreAddress store, TakeOver former, Action<string> waits, CancellationToken cancel = default) =>
-        StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), former], cancel);
+    public static Task PrepareAsync(
+        StoreAddress store,
+        TakeOver former,
+        Action<string> waits,
+        CancellationToken cancel = default
+    ) => StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), former], cancel);
 }

@@ -38,11 +38,19 @@ public static class ClusterServices
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
-        if (services.Any(service => service.ServiceType == typeof(OptionsFeature))) return services;
+        if (services.Any(service => service.ServiceType == typeof(OptionsFeature)))
+            return services;
 
         services.AddClusterRuntime();
-        services.AddFeature<OptionsFeature>().AddFeature<MembershipFeature>().AddFeature<RoomsFeature>().AddFeature<ChatHostFeature>()
-            .AddFeature<JobsFeature>().AddFeature<DiagnosticsFeature>().AddFeature<AdminFeature>().AddFeature<EntityKindsFeature>();
+        services
+            .AddFeature<OptionsFeature>()
+            .AddFeature<MembershipFeature>()
+            .AddFeature<RoomsFeature>()
+            .AddFeature<ChatHostFeature>()
+            .AddFeature<JobsFeature>()
+            .AddFeature<DiagnosticsFeature>()
+            .AddFeature<AdminFeature>()
+            .AddFeature<EntityKindsFeature>();
         services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
         services.AddSingleton(provider => provider.GetRequiredService<NodeState>().Meters);
         AddRooms(services);
@@ -52,27 +60,45 @@ public static class ClusterServices
         return services;
     }
 
-    private static void AddRooms(IServiceCollection services) => services
-        .AddSingleton<IChatHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
-        .AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files)
-        .AddSingleton(provider => ActivatorUtilities.CreateInstance<MessageFilters>(provider, provider.Options().Limits.FilterTimeout))
-        .AddSingleton(provider => ActivatorUtilities.CreateInstance<UserLookup>(provider, provider.Options().Limits.DirectoryTimeout))
-        .AddSingleton(provider => new GuestLinks(
-            () => provider.GetRequiredService<IGatewayNode>().Secrets, provider.GetService<TimeProvider>() ?? TimeProvider.System))
-        .AddSingleton<IChatRooms, ChatRoomClient>()
-        .AddSingleton<IConferences, ConferenceClient>()
-        .AddSingleton<IPresence, PresenceClient>()
-        .AddSingleton<IClientSessions>(provider => new ClientSessions(provider.Node(), provider.Options().Limits.AskTimeout));
+    private static void AddRooms(IServiceCollection services) =>
+        services
+            .AddSingleton<IChatHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
+            .AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files)
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<MessageFilters>(provider, provider.Options().Limits.FilterTimeout)
+            )
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<UserLookup>(provider, provider.Options().Limits.DirectoryTimeout)
+            )
+            .AddSingleton(provider => new GuestLinks(
+                () => provider.GetRequiredService<IGatewayNode>().Secrets,
+                provider.GetService<TimeProvider>() ?? TimeProvider.System
+            ))
+            .AddSingleton<IChatRooms, ChatRoomClient>()
+            .AddSingleton<IConferences, ConferenceClient>()
+            .AddSingleton<IPresence, PresenceClient>()
+            .AddSingleton<IClientSessions>(provider => new ClientSessions(
+                provider.Node(),
+                provider.Options().Limits.AskTimeout
+            ));
 
     private static void AddMedia(IServiceCollection services)
     {
         // An application may bring its own.
         services.TryAddSingleton<IMediaServer>(provider => new JanusMediaServer(
-            provider.Options().Media, Path.Combine(provider.Options().Data, provider.Node().Name), provider.GetRequiredService<ILogger<IMediaServer>>()));
+            provider.Options().Media,
+            Path.Combine(provider.Options().Data, provider.Node().Name),
+            provider.GetRequiredService<ILogger<IMediaServer>>()
+        ));
         services.AddSingleton<IMediaRooms>(provider =>
         {
             var options = provider.Options();
-            var rules = PlacementRules.Of(options.Placement.Policy, options.Placement.Links, options.HostList, provider.GetService<IPlacementPolicy>());
+            var rules = PlacementRules.Of(
+                options.Placement.Policy,
+                options.Placement.Links,
+                options.HostList,
+                provider.GetService<IPlacementPolicy>()
+            );
             return new MediaRooms(provider.Node().Store, rules, Random.Shared, TimeProvider.System);
         });
         services.AddSingleton<IConferencePlacement, ConferencePlacement>();
@@ -83,26 +109,44 @@ public static class ClusterServices
         });
     }
 
-    private static void AddOperations(IServiceCollection services) => services
-        .AddSingleton<IJobs>(provider =>
-            new JobClient(provider.Node(), provider.GetRequiredService<JobsFeature>().Intake, provider.Options().Limits.AskTimeout))
-        .AddSingleton<IGatewayNode>(provider => ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options()))
-        .AddSingleton(provider => new AdminSources(
-            provider.Node(), provider.GetRequiredService<ControllerRegistry>(), provider.GetRequiredService<DiagnosticsFeature>(),
-            ZoneLinks.Parse(provider.Options().Placement.Links)!, provider.Options()))
-        .AddSingleton(provider => ActivatorUtilities.CreateInstance<Actions>(provider, provider.GetRequiredService<ChatHostFeature>().Host))
-        .AddSingleton<Audit>()
-        .AddSingleton<UserDataClient>()
-        .AddSingleton<IUserData>(provider => provider.GetRequiredService<UserDataClient>())
-        .TryAddSingleton<IOperator, Operator>();
+    private static void AddOperations(IServiceCollection services) =>
+        services
+            .AddSingleton<IJobs>(provider => new JobClient(
+                provider.Node(),
+                provider.GetRequiredService<JobsFeature>().Intake,
+                provider.Options().Limits.AskTimeout
+            ))
+            .AddSingleton<IGatewayNode>(provider =>
+                ActivatorUtilities.CreateInstance<GatewayNode>(provider, provider.Options())
+            )
+            .AddSingleton(provider => new AdminSources(
+                provider.Node(),
+                provider.GetRequiredService<ControllerRegistry>(),
+                provider.GetRequiredService<DiagnosticsFeature>(),
+                ZoneLinks.Parse(provider.Options().Placement.Links)!,
+                provider.Options()
+            ))
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<Actions>(
+                    provider,
+                    provider.GetRequiredService<ChatHostFeature>().Host
+                )
+            )
+            .AddSingleton<Audit>()
+            .AddSingleton<UserDataClient>()
+            .AddSingleton<IUserData>(provider => provider.GetRequiredService<UserDataClient>())
+            .TryAddSingleton<IOperator, Operator>();
 
     private static IServiceCollection AddFeature<T>(this IServiceCollection services)
         where T : NodeFeature =>
-        services.AddSingleton(provider => CoreFeatures.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()).Get<T>());
+        services.AddSingleton(provider =>
+            CoreFeatures.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()).Get<T>()
+        );
 
     private static NodeState Node(this IServiceProvider provider) => provider.GetRequiredService<NodeState>();
 
-    private static ClusterOptions Options(this IServiceProvider provider) => provider.GetRequiredService<OptionsFeature>().Options;
+    private static ClusterOptions Options(this IServiceProvider provider) =>
+        provider.GetRequiredService<OptionsFeature>().Options;
 
     private sealed class NodeLifecycle(AkkaConfigurationBuilder akka, IServiceProvider services) : HostLifecycle
     {
@@ -112,12 +156,14 @@ public static class ClusterServices
         /// <summary>The application has added all that it wants to the actor system, which does not exist yet.</summary>
         public override Task StartingAsync(CancellationToken cancellationToken)
         {
-            if (!_node.State.OwnsCluster) return Task.CompletedTask;
+            if (!_node.State.OwnsCluster)
+                return Task.CompletedTask;
             _node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
             return _order.StartingAsync(cancellationToken);
         }
 
-        public override Task StartedAsync(CancellationToken cancellationToken) => _order.StartedAsync(cancellationToken);
+        public override Task StartedAsync(CancellationToken cancellationToken) =>
+            _order.StartedAsync(cancellationToken);
 
         /// <summary>Sends clients to other nodes before the web server waits for their connections to end.</summary>
         public override Task StoppingAsync(CancellationToken cancellationToken) => _node.Stages.StopServingAsync();

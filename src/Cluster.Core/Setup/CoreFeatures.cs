@@ -33,7 +33,8 @@ internal static class CoreFeatures
     {
         ArgumentNullException.ThrowIfNull(akka);
         var node = ClusterNode.Of(akka);
-        if (node.Find<OptionsFeature>() is null) Add(akka, node, BindInExistingCluster(node));
+        if (node.Find<OptionsFeature>() is null)
+            Add(akka, node, BindInExistingCluster(node));
         return node;
     }
 
@@ -60,13 +61,15 @@ internal static class CoreFeatures
         node.Add(new FilesFeature(state, roomJournal.Files.Contents, options.Files, options.Secrets));
         node.Add(new MentionsFeature(state, roomJournal, journal.Store, chat));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
-        foreach (var region in regions) node.Add(region);
+        foreach (var region in regions)
+            node.Add(region);
         node.Add(new ChatHostFeature(state, host, chat, presence, conferences));
         node.Add(new EntityKindsFeature(host.Entities, regions));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence));
-        foreach (var (name, webhook) in options.Webhooks) feed.AddWebhook(name, webhook);
+        foreach (var (name, webhook) in options.Webhooks)
+            feed.AddWebhook(name, webhook);
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences]));
@@ -77,21 +80,28 @@ internal static class CoreFeatures
 
         roomJournal.IsAway = () => state.Membership?.StoreFault is not null || diagnostics.IsUnfenced;
         state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
-        state.Capabilities.UnionWith([ConferenceWire.Guests, EntityBatch.Capability, FeedFeature.Capability, ReadNews.Capability]);
+        state.Capabilities.UnionWith([
+            ConferenceWire.Guests,
+            EntityBatch.Capability,
+            FeedFeature.Capability,
+            ReadNews.Capability,
+        ]);
         state.Capabilities.UnionWith([FileStores.Capability, ConferenceWire.Stages, TaskPlacement.Capability]);
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
-            .WithCustomSerializer(
-                "actorcluster", [typeof(IWire)],
-                system => new WireSerializer(system, [.. JsonWire.Types, .. regions.SelectMany(region => region.WireTypes)]));
+            .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(
+                system,
+                [.. JsonWire.Types, .. regions.SelectMany(region => region.WireTypes)]
+            ));
     }
 
-    private static RoomSettings RoomSettingsOf(ClusterOptions options) => new()
-    {
-        AskTimeout = options.Limits.AskTimeout,
-        PassivateAfter = options.Limits.PassivateAfter,
-        JournalAge = options.Retention.JournalAge,
-        JournalRows = options.Retention.JournalRows,
-    };
+    private static RoomSettings RoomSettingsOf(ClusterOptions options) =>
+        new()
+        {
+            AskTimeout = options.Limits.AskTimeout,
+            PassivateAfter = options.Limits.PassivateAfter,
+            JournalAge = options.Retention.JournalAge,
+            JournalRows = options.Retention.JournalRows,
+        };
 
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     private static OptionsFeature BindInExistingCluster(ClusterNode node)

@@ -27,7 +27,11 @@ public static class EntityExtensions
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name is invalid or in use, or the types cannot be stored.</exception>
     public static AkkaConfigurationBuilder WithEntities<TState, TCommand, TEvent>(
-        this AkkaConfigurationBuilder akka, string kind, IEntityRules<TState, TCommand, TEvent> rules, EntityOptions? options = null)
+        this AkkaConfigurationBuilder akka,
+        string kind,
+        IEntityRules<TState, TCommand, TEvent> rules,
+        EntityOptions? options = null
+    )
         where TState : notnull
         where TCommand : class
         where TEvent : class
@@ -38,13 +42,15 @@ public static class EntityExtensions
         var node = CoreFeatures.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
         var name = kind.Trim().ToLowerInvariant();
-        var fault = !PlainName.Is(name) ? $"is no name; {PlainName.Mend}"
+        var fault =
+            !PlainName.Is(name) ? $"is no name; {PlainName.Mend}"
             : s_reserved.Contains(name) ? "is one of ActorCluster's own; rename it"
             : kinds.Kinds.Any(other => other.Name == name) ? "was added twice; rename one"
             : kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same
                 ? $"has the same three types as '{same.Name}'; give it a type of its own"
             : null;
-        if (fault is not null) throw new ClusterStartException($"WithEntities: the kind '{kind}' {fault}.");
+        if (fault is not null)
+            throw new ClusterStartException($"WithEntities: the kind '{kind}' {fault}.");
 
         var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();
         var feature = node.Add(new EntityKindFeature(node.State, kinds.Host, KindOf(name, rules, options.Json), role));
@@ -53,7 +59,10 @@ public static class EntityExtensions
     }
 
     private static EntityKind<TState, TCommand, TEvent> KindOf<TState, TCommand, TEvent>(
-        string name, IEntityRules<TState, TCommand, TEvent> rules, JsonSerializerOptions json)
+        string name,
+        IEntityRules<TState, TCommand, TEvent> rules,
+        JsonSerializerOptions json
+    )
         where TState : notnull
         where TCommand : class
         where TEvent : class
@@ -62,7 +71,8 @@ public static class EntityExtensions
         {
             return new EntityKind<TState, TCommand, TEvent>(name, rules, json);
         }
-        catch (Exception cause) when (cause is InvalidOperationException or InvalidDataException or NotSupportedException)
+        catch (Exception cause)
+            when (cause is InvalidOperationException or InvalidDataException or NotSupportedException)
         {
             throw new ClusterStartException($"WithEntities: the kind '{name}' cannot be stored. {cause.Message}");
         }

@@ -16,18 +16,30 @@ public static class FeedExtensions
     /// <param name="configure">Changes its options.</param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name is invalid or already in use, or an option is out of range.</exception>
-    public static AkkaConfigurationBuilder WithFeedHandler<T>(this AkkaConfigurationBuilder akka, string name, Action<FeedOptions>? configure = null)
+    public static AkkaConfigurationBuilder WithFeedHandler<T>(
+        this AkkaConfigurationBuilder akka,
+        string name,
+        Action<FeedOptions>? configure = null
+    )
         where T : class, IFeedHandler
     {
         var make = FactoryOf<T>();
-        FeedOf(akka).Add(new(name.ToLowerInvariant(), OptionsOf(configure), (scope, happened, _, cancel) => make(scope).HandleAsync(happened, cancel)));
+        FeedOf(akka)
+            .Add(
+                new(name.ToLowerInvariant(), OptionsOf(configure), (scope, happened, _, cancel) =>
+                    make(scope).HandleAsync(happened, cancel)
+                )
+            );
         return akka;
     }
 
     /// <summary>Tells <typeparamref name="T"/> of each user who was mentioned or written to while offline. It needs <c>WithPresence</c>.</summary>
     /// <inheritdoc cref="WithFeedHandler" path="/*[not(self::summary)]" />
     public static AkkaConfigurationBuilder WithMissedMessageHandler<T>(
-        this AkkaConfigurationBuilder akka, string name, Action<FeedOptions>? configure = null)
+        this AkkaConfigurationBuilder akka,
+        string name,
+        Action<FeedOptions>? configure = null
+    )
         where T : class, IMissedMessageHandler
     {
         FeedOf(akka).AddMissed(name.ToLowerInvariant(), OptionsOf(configure), FactoryOf<T>());

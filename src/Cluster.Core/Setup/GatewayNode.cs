@@ -13,8 +13,13 @@ namespace ActorCluster.Hosting;
 
 /// <summary>The node as its gateway and its operators see it.</summary>
 internal sealed class GatewayNode(
-    NodeState node, ClusterOptions options, MembershipFeature membership, DiagnosticsFeature diagnostics, AdminFeature admin, IControllers controllers)
-    : IGatewayNode
+    NodeState node,
+    ClusterOptions options,
+    MembershipFeature membership,
+    DiagnosticsFeature diagnostics,
+    AdminFeature admin,
+    IControllers controllers
+) : IGatewayNode
 {
     private readonly OwnClusterFeature? _own = membership as OwnClusterFeature;
 
@@ -25,7 +30,12 @@ internal sealed class GatewayNode(
     public ImmutableArray<string> Origins { get; } = options.OriginList;
 
     public ImmutableArray<string> PageUrls =>
-        [.. Incarnations.Select(row => row.Url.Length > 0 ? row.Url : row.ListenUrl()).Where(url => url.Length > 0).Distinct(StringComparer.Ordinal)];
+        [
+            .. Incarnations
+                .Select(row => row.Url.Length > 0 ? row.Url : row.ListenUrl())
+                .Where(url => url.Length > 0)
+                .Distinct(StringComparer.Ordinal),
+        ];
 
     public ImmutableArray<string> Secrets => admin.Secrets;
 
@@ -35,21 +45,33 @@ internal sealed class GatewayNode(
 
     public int RoomMessages => options.Limits.RoomMessages;
 
-    public NodeReadiness Readiness => node.State switch
-    {
-        _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(false, fault.Text),
-        HostState.Serving => new NodeReadiness(true, Findings is [var warning, ..] ? $"ready, but: {warning.Text}" : "ready"),
-        HostState.StoreUnavailable => new NodeReadiness(false, $"the database is unavailable ({node.Membership?.StoreFault})"),
-        _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
-        _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
-        _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
-    };
+    public NodeReadiness Readiness =>
+        node.State switch
+        {
+            _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(
+                false,
+                fault.Text
+            ),
+            HostState.Serving => new NodeReadiness(
+                true,
+                Findings is [var warning, ..] ? $"ready, but: {warning.Text}" : "ready"
+            ),
+            HostState.StoreUnavailable => new NodeReadiness(
+                false,
+                $"the database is unavailable ({node.Membership?.StoreFault})"
+            ),
+            _ when node.End is { } end => new NodeReadiness(false, $"this incarnation has ended: {end.Reason}"),
+            _ when node.WaitsFor is { } reason => new NodeReadiness(false, $"joining: {reason}"),
+            _ => new NodeReadiness(false, node.IsStopping ? "the node is stopping" : "joining: not up yet"),
+        };
 
     public Affinity Affinity => Live.Options.Affinity;
 
     public bool IsBackEnd => Live.Options.Modes.GetValueOrDefault(Name) == NodeMode.BackEnd;
 
-    public bool IsDraining => node.Membership is { } agent && agent.Snapshot.Find(agent.Self.Id)?.DrainBy is not null
+    public bool IsDraining =>
+        node.Membership is { } agent
+        && agent.Snapshot.Find(agent.Self.Id)?.DrainBy is not null
         && agent.Snapshot.Members.Any(row => row is { DrainBy: null, Mode: not NodeMode.BackEnd });
 
     public bool IsStranded => node.Membership?.IsStranded == true;
@@ -64,7 +86,11 @@ internal sealed class GatewayNode(
     {
         var counts = diagnostics.Shards?.Latest();
         return new ClusterStatus(
-            Name, PlaceOf(node.Membership?.Self.Id), Mode(), StoreLocation.Describe(node.Store), node.Membership?.StoreFault ?? node.WaitsFor,
+            Name,
+            PlaceOf(node.Membership?.Self.Id),
+            Mode(),
+            StoreLocation.Describe(node.Store),
+            node.Membership?.StoreFault ?? node.WaitsFor,
             View: Incarnations.Length == 0 ? 0 : Incarnations.Max(incarnation => incarnation.Ordinal),
             Members: [.. Incarnations.OrderBy(incarnation => incarnation.Ordinal).Select(LineOf)],
             Shards: [.. ShardLines(counts)],
@@ -76,9 +102,15 @@ internal sealed class GatewayNode(
             UncommittedRows: 0,
             Witnesses: _own?.Witnesses?.Status ?? [],
             BrokenLinks: _own?.Detours?.Status ?? [],
-            Settings: new SettingsStatus(Live.Version, membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.Of(node.Options)) : []),
-            FailingTimers: 0, LacksAssentOf: [], PoolDelaySeconds: 0,
-            PolicyFault: (_own?.Rules.Resolver as ApplicationResolver)?.Fault)
+            Settings: new SettingsStatus(
+                Live.Version,
+                membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.Of(node.Options)) : []
+            ),
+            FailingTimers: 0,
+            LacksAssentOf: [],
+            PoolDelaySeconds: 0,
+            PolicyFault: (_own?.Rules.Resolver as ApplicationResolver)?.Fault
+        )
         {
             Findings = Findings,
             Tasks = diagnostics.Tasks,
@@ -86,35 +118,52 @@ internal sealed class GatewayNode(
     }
 
     private MemberStatusLine LineOf(Incarnation incarnation) =>
-        new(incarnation.Name, incarnation.Ordinal, StatusOf(incarnation), node.CanReach(incarnation), incarnation.Address[(incarnation.Address.LastIndexOf('@') + 1)..], incarnation.Url, incarnation.DownReason, Sick: false)
+        new(
+            incarnation.Name,
+            incarnation.Ordinal,
+            StatusOf(incarnation),
+            node.CanReach(incarnation),
+            incarnation.Address[(incarnation.Address.LastIndexOf('@') + 1)..],
+            incarnation.Url,
+            incarnation.DownReason,
+            Sick: false
+        )
         {
             EmptyBy = incarnation.DrainBy,
         };
 
-    private IEnumerable<ShardStatusLine> ShardLines(ShardCensus.Counts? counts) => (counts?.Shards ?? [])
-        .GroupBy(region => (region.Type, Owner: NameAt(region.Node)))
-        .Select(regions => new ShardStatusLine(regions.Key.Type, regions.Key.Owner, regions.Sum(region => region.Count)))
-        .Where(line => line.Count > 0)
-        .OrderBy(line => line.Type, StringComparer.Ordinal)
-        .ThenBy(line => line.Owner, StringComparer.Ordinal);
+    private IEnumerable<ShardStatusLine> ShardLines(ShardCensus.Counts? counts) =>
+        (counts?.Shards ?? [])
+            .GroupBy(region => (region.Type, Owner: NameAt(region.Node)))
+            .Select(regions => new ShardStatusLine(
+                regions.Key.Type,
+                regions.Key.Owner,
+                regions.Sum(region => region.Count)
+            ))
+            .Where(line => line.Count > 0)
+            .OrderBy(line => line.Type, StringComparer.Ordinal)
+            .ThenBy(line => line.Owner, StringComparer.Ordinal);
 
-    private string Mode() => node.State switch
-    {
-        HostState.Serving => "serving",
-        HostState.StoreUnavailable => "frozen",
-        _ => node.End is null ? "joining" : "fenced",
-    };
+    private string Mode() =>
+        node.State switch
+        {
+            HostState.Serving => "serving",
+            HostState.StoreUnavailable => "frozen",
+            _ => node.End is null ? "joining" : "fenced",
+        };
 
-    private static string StatusOf(Incarnation incarnation) => incarnation.State switch
-    {
-        IncarnationState.Up => "up",
-        IncarnationState.Down => "down",
-        _ => "joining",
-    };
+    private static string StatusOf(Incarnation incarnation) =>
+        incarnation.State switch
+        {
+            IncarnationState.Up => "up",
+            IncarnationState.Down => "down",
+            _ => "joining",
+        };
 
-    private long PlaceOf(long? incarnationId) => Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
+    private long PlaceOf(long? incarnationId) =>
+        Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 
     private string NameAt(Akka.Actor.Address address) =>
         Incarnations.LastOrDefault(row => row.Address == address.ToString() && row.State != IncarnationState.Down)?.Name
-            ?? address.ToString();
+        ?? address.ToString();
 }

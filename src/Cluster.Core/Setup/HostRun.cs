@@ -17,8 +17,10 @@ internal sealed class HostRun
     private bool _isTest;
 
     /// <summary>How the host ended by itself; null if it was told to stop.</summary>
-    public NodeEnd? End => _node is not null ? _node.State.End
-        : _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason ? new NodeEnd(ExitCodes.Down, "it was downed", Restarts: true)
+    public NodeEnd? End =>
+        _node is not null ? _node.State.End
+        : _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason
+            ? new NodeEnd(ExitCodes.Down, "it was downed", Restarts: true)
         : null;
 
     public bool MayRejoin => _node?.Get<OptionsFeature>().Options.OnDown != OnDown.Exit;
@@ -40,7 +42,8 @@ internal sealed class HostRun
         {
             return rejected;
         }
-        catch (Exception cause) when (!_isTest && (End is not null || stop.IsCancellationRequested || IsOfTheStop(cause)))
+        catch (Exception cause)
+            when (!_isTest && (End is not null || stop.IsCancellationRequested || IsOfTheStop(cause)))
         {
             // The end says more than what broke on the way to it.
         }
@@ -52,7 +55,8 @@ internal sealed class HostRun
         {
             // After a failed start the node still runs, and needs the services to stop.
             await StopNodeAsync().ConfigureAwait(false);
-            await DisposeAsync(started).ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
+            await DisposeAsync(started)
+                .ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
         }
         return null;
     }
@@ -80,27 +84,34 @@ internal sealed class HostRun
 
     private static async Task DisposeAsync(IHost? host)
     {
-        if (host is IAsyncDisposable services) await services.DisposeAsync().ConfigureAwait(false);
-        else host?.Dispose();
+        if (host is IAsyncDisposable services)
+            await services.DisposeAsync().ConfigureAwait(false);
+        else
+            host?.Dispose();
     }
 
     private void Prepare(IServiceProvider services)
     {
         _isTest = TestHost.Runs(services);
         _lifetime = services.GetRequiredService<IHostApplicationLifetime>();
-        if (services.GetService<AkkaConfigurationBuilder>() is not { } akka) return;
+        if (services.GetService<AkkaConfigurationBuilder>() is not { } akka)
+            return;
         if ((ClusterNode.Find(akka) ?? services.GetService<ClusterNode>()) is null)
         {
-            _lifetime.ApplicationStarted.Register(() => _shutdown = CoordinatedShutdown.Get(services.GetRequiredService<ActorSystem>()));
+            _lifetime.ApplicationStarted.Register(() =>
+                _shutdown = CoordinatedShutdown.Get(services.GetRequiredService<ActorSystem>())
+            );
             return;
         }
         _node = CoreFeatures.Of(akka);
         var own = _node.State.Options.Node;
         var (key, address) = own.Bind.Length > 0 ? (nameof(own.Bind), own.Bind) : (nameof(own.Link), own.Link);
-        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } taken) throw new ClusterStartException(taken);
+        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } taken)
+            throw new ClusterStartException(taken);
     }
 
-    private bool IsOfTheStop(Exception cause) => cause is OperationCanceledException && _lifetime?.ApplicationStopping.IsCancellationRequested == true;
+    private bool IsOfTheStop(Exception cause) =>
+        cause is OperationCanceledException && _lifetime?.ApplicationStopping.IsCancellationRequested == true;
 
     private Task StopNodeAsync() => _node?.Stages.StopAsync() ?? Task.CompletedTask;
 }

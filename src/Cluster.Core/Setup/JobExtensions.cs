@@ -19,7 +19,8 @@ public static class JobExtensions
     {
         ArgumentNullException.ThrowIfNull(akka);
         kind = kind?.ToLowerInvariant() ?? ControllerNames.Of(typeof(T));
-        if (!PlainName.Is(kind)) throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.Mend}.");
+        if (!PlainName.Is(kind))
+            throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.Mend}.");
         return CoreFeatures.Of(akka).Get<JobsFeature>().Kinds.TryAdd(kind, typeof(T))
             ? akka
             : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");

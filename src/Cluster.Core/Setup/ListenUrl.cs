@@ -9,11 +9,17 @@ internal static class ListenUrl
     public static string Of(string? urls, string? linkHost)
     {
         var first = (urls ?? "").Split(';')[0].Trim();
-        foreach (var any in (string[])["://*", "://+", "://[::]"]) first = first.Replace(any, "://0.0.0.0", StringComparison.Ordinal);
-        if (!NodeOptions.IsWebUrl(first) || new Uri(first) is not { Port: > 0, AbsolutePath: "/" } url) return "";
-        if (url.Host != "0.0.0.0" && !url.IsLoopback) return url.GetLeftPart(UriPartial.Authority);
-        if (linkHost is null) return "";
+        foreach (var any in (string[])["://*", "://+", "://[::]"])
+            first = first.Replace(any, "://0.0.0.0", StringComparison.Ordinal);
+        if (!NodeOptions.IsWebUrl(first) || new Uri(first) is not { Port: > 0, AbsolutePath: "/" } url)
+            return "";
+        if (url.Host != "0.0.0.0" && !url.IsLoopback)
+            return url.GetLeftPart(UriPartial.Authority);
+        if (linkHost is null)
+            return "";
         var reached = new UriBuilder(url) { Host = linkHost }.Uri;
-        return !url.IsLoopback ? reached.GetLeftPart(UriPartial.Authority) : reached.IsLoopback ? url.GetLeftPart(UriPartial.Authority) : "";
+        return !url.IsLoopback ? reached.GetLeftPart(UriPartial.Authority)
+            : reached.IsLoopback ? url.GetLeftPart(UriPartial.Authority)
+            : "";
     }
 }

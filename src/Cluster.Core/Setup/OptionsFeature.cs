@@ -14,7 +14,8 @@ namespace ActorCluster.Hosting;
 /// <param name="options">Without faults.</param>
 /// <param name="section">The path of their section.</param>
 /// <param name="doubts">The node's warnings about settings, which it adds to.</param>
-internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section, List<string> doubts) : NodeFeature
+internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section, List<string> doubts)
+    : NodeFeature
 {
     public ClusterOptions Options { get; } = options;
 
@@ -25,13 +26,17 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
 
     public override void Configure(NodeContext context)
     {
-        foreach (var key in Ignored) context.Log.Ignored(key);
+        foreach (var key in Ignored)
+            context.Log.Ignored(key);
         foreach (var key in Imported.DistinctBy(key => (key.Key, key.Why)))
             context.Log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
-        if (context.Services.GetService<IConfiguration>() is not { } configuration) return;
+        if (context.Services.GetService<IConfiguration>() is not { } configuration)
+            return;
         doubts.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
-        if (Options.Node is not { Clients: "", DisableLan: false } || context.Services.GetService<IChatFront>() is null) return;
+        if (Options.Node is not { Clients: "", DisableLan: false } || context.Services.GetService<IChatFront>() is null)
+            return;
         var linkHost = node.OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null;
-        if (ListenUrl.Of(configuration["urls"], linkHost) is { Length: > 0 } url) node.Capabilities.Add(ChatNode.ListensAt + url);
+        if (ListenUrl.Of(configuration["urls"], linkHost) is { Length: > 0 } url)
+            node.Capabilities.Add(ChatNode.ListensAt + url);
     }
 }

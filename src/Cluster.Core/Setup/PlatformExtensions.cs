@@ -21,13 +21,22 @@ public static class PlatformExtensions
     /// <param name="defaults">Sets values that the configuration may replace.</param>
     /// <exception cref="ClusterStartException">Settings are invalid.</exception>
     public static AkkaConfigurationBuilder WithClusterReplica(
-        this AkkaConfigurationBuilder akka, IConfiguration configuration, Action<ClusterOptions>? defaults = null)
+        this AkkaConfigurationBuilder akka,
+        IConfiguration configuration,
+        Action<ClusterOptions>? defaults = null
+    )
     {
         ArgumentNullException.ThrowIfNull(configuration);
         if (configuration is IConfigurationSection part)
-            throw new ArgumentException($"Pass the whole configuration, not its section {part.Path}.", nameof(configuration));
+            throw new ArgumentException(
+                $"Pass the whole configuration, not its section {part.Path}.",
+                nameof(configuration)
+            );
         var section = configuration.GetSection("Cluster");
-        var hasStore = section.GetSection("Store").GetChildren().Any(setting => !string.IsNullOrWhiteSpace(setting.Value));
+        var hasStore = section
+            .GetSection("Store")
+            .GetChildren()
+            .Any(setting => !string.IsNullOrWhiteSpace(setting.Value));
         return ClusterNodeExtensions.AddNode(akka, section, Begin, Complete);
 
         void Begin(ClusterOptions options)
@@ -38,11 +47,16 @@ public static class PlatformExtensions
 
         void Complete(ClusterOptions options)
         {
-            if (hasStore) return;
+            if (hasStore)
+                return;
             if (configuration.GetConnectionString(Name)?.Trim() is { Length: > 0 } connection)
-                options.Store = StoreLocation.IsOfPostgres(connection) ? new() { Postgres = connection } : new() { Sqlite = connection };
+                options.Store = StoreLocation.IsOfPostgres(connection)
+                    ? new() { Postgres = connection }
+                    : new() { Sqlite = connection };
             else if (options.Store.IsEmpty)
-                throw new ClusterStartException($"There is no database. Set ConnectionStrings:{Name}, for example to 'Data Source=data/chat.db'.");
+                throw new ClusterStartException(
+                    $"There is no database. Set ConnectionStrings:{Name}, for example to 'Data Source=data/chat.db'."
+                );
         }
     }
 
@@ -54,17 +68,29 @@ public static class PlatformExtensions
     {
         ArgumentNullException.ThrowIfNull(checks);
         checks.Services.AddClusterServices();
-        return checks.Add(new HealthCheckRegistration(Name, services => new NodeCheck(services.GetRequiredService<IGatewayNode>()), null, ["ready"]));
+        return checks.Add(
+            new HealthCheckRegistration(
+                Name,
+                services => new NodeCheck(services.GetRequiredService<IGatewayNode>()),
+                null,
+                ["ready"]
+            )
+        );
     }
 
     private sealed class NodeCheck(IGatewayNode node) : IHealthCheck
     {
-        public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-            Task.FromResult(node.Readiness switch
-            {
-                (false, var reason) => new HealthCheckResult(context.Registration.FailureStatus, reason),
-                _ when node.IsDraining => HealthCheckResult.Degraded("the node drains"),
-                var (_, reason) => HealthCheckResult.Healthy(reason),
-            });
+        public Task<HealthCheckResult> CheckHealthAsync(
+            HealthCheckContext context,
+            CancellationToken cancellationToken = default
+        ) =>
+            Task.FromResult(
+                node.Readiness switch
+                {
+                    (false, var reason) => new HealthCheckResult(context.Registration.FailureStatus, reason),
+                    _ when node.IsDraining => HealthCheckResult.Degraded("the node drains"),
+                    var (_, reason) => HealthCheckResult.Healthy(reason),
+                }
+            );
     }
 }

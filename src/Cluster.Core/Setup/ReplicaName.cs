@@ -11,8 +11,9 @@ internal static class ReplicaName
     private static readonly string s_suffix = RandomNumberGenerator.GetHexString(8, lowercase: true);
 
     public static string OfThisMachine =>
-        $"{string.Concat(Environment.MachineName.Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-').Take(MachineCharactersMax))}-*"
-            .TrimStart('-');
+        $"{string.Concat(Environment.MachineName.Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-').Take(MachineCharactersMax))}-*".TrimStart(
+            '-'
+        );
 
     public static string Of(string setting) => setting.EndsWith('*') ? setting[..^1] + s_suffix : setting;
 }

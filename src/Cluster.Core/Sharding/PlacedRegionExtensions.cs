@@ -25,20 +25,43 @@ public static class PlacedRegionExtensions
     /// <param name="shardOptions">Options of the region.</param>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     public static AkkaConfigurationBuilder WithPlacedShardRegion<TKey>(
-        this AkkaConfigurationBuilder akka, string typeName, Func<ActorSystem, IActorRegistry, IDependencyResolver, Func<string, Props>> entityPropsFactory, IMessageExtractor messageExtractor, ShardOptions shardOptions)
+        this AkkaConfigurationBuilder akka,
+        string typeName,
+        Func<ActorSystem, IActorRegistry, IDependencyResolver, Func<string, Props>> entityPropsFactory,
+        IMessageExtractor messageExtractor,
+        ShardOptions shardOptions
+    )
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(entityPropsFactory);
         ArgumentNullException.ThrowIfNull(shardOptions);
         var node = ClusterNode.Of(akka);
-        return akka.WithActors(async (system, registry, resolver) =>
-        {
-            var sharding = ClusterSharding.Get(system);
-            var config = ConfigurationFactory.ParseString(shardOptions.ToString()).WithFallback(system.Settings.Config.GetConfig("akka.cluster.sharding"));
-            var settings = ClusterShardingSettings.Create(config, system.Settings.Config.GetConfig(config.GetString("coordinator-singleton")));
-            registry.Register<TKey>(shardOptions.Role is { } role && !Cluster.Get(system).SelfRoles.Contains(role)
-                ? await sharding.StartProxyAsync(typeName, role, messageExtractor).ConfigureAwait(false)
-                : await sharding.StartAsync(typeName, entityPropsFactory(system, registry, resolver), settings, messageExtractor, new PlacedShards(() => node.State.Snapshot, TimeProvider.System), shardOptions.HandOffStopMessage ?? PoisonPill.Instance).ConfigureAwait(false));
-        });
+        return akka.WithActors(
+            async (system, registry, resolver) =>
+            {
+                var sharding = ClusterSharding.Get(system);
+                var config = ConfigurationFactory
+                    .ParseString(shardOptions.ToString())
+                    .WithFallback(system.Settings.Config.GetConfig("akka.cluster.sharding"));
+                var settings = ClusterShardingSettings.Create(
+                    config,
+                    system.Settings.Config.GetConfig(config.GetString("coordinator-singleton"))
+                );
+                registry.Register<TKey>(
+                    shardOptions.Role is { } role && !Cluster.Get(system).SelfRoles.Contains(role)
+                        ? await sharding.StartProxyAsync(typeName, role, messageExtractor).ConfigureAwait(false)
+                        : await sharding
+                            .StartAsync(
+                                typeName,
+                                entityPropsFactory(system, registry, resolver),
+                                settings,
+                                messageExtractor,
+                                new PlacedShards(() => node.State.Snapshot, TimeProvider.System),
+                                shardOptions.HandOffStopMessage ?? PoisonPill.Instance
+                            )
+                            .ConfigureAwait(false)
+                );
+            }
+        );
     }
 }

@@ -10,7 +10,8 @@ namespace ActorCluster.Sharding;
 /// <param name="snapshot">What the store says of the nodes.</param>
 /// <param name="time">For deadlines. Nodes' clocks may differ by seconds.</param>
 /// <param name="homes">For the region of rooms, whose shards operators see and pin.</param>
-internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvider time, ShardHomes? homes = null) : IActorSystemDependentAllocationStrategy
+internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvider time, ShardHomes? homes = null)
+    : IActorSystemDependentAllocationStrategy
 {
     private Cluster? _cluster;
     private TimeSpan _every;
@@ -19,17 +20,35 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
     public TimeSpan? RebalanceEvery { get; init; }
 
     public void Start(ActorSystem system) =>
-        (_cluster, _every) = (Cluster.Get(system), RebalanceEvery ?? ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval);
+        (_cluster, _every) = (
+            Cluster.Get(system),
+            RebalanceEvery ?? ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval
+        );
 
-    public Task<IActorRef> AllocateShard(IActorRef requester, string shardId, IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations) =>
-        Task.FromResult(ShardSpread.For(Shares(currentShardAllocations), shardId).Region);
+    public Task<IActorRef> AllocateShard(
+        IActorRef requester,
+        string shardId,
+        IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations
+    ) => Task.FromResult(ShardSpread.For(Shares(currentShardAllocations), shardId).Region);
 
-    public Task<IImmutableSet<string>> Rebalance(IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations, IImmutableSet<string> rebalanceInProgress)
+    public Task<IImmutableSet<string>> Rebalance(
+        IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations,
+        IImmutableSet<string> rebalanceInProgress
+    )
     {
-        homes?.Saw([.. currentShardAllocations.SelectMany(a => IncarnationOf(a.Key) is { } incarnation ? a.Value.Select(shard => (shard, incarnation)) : [])], snapshot());
-        return Task.FromResult<IImmutableSet<string>>(rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty // Each region must agree to a move: one that is silent would hold up the room.
-            ? ImmutableHashSet<string>.Empty
-            : ShardSpread.Leaving(Shares(currentShardAllocations), _every, time.GetUtcNow()));
+        homes?.Saw(
+            [
+                .. currentShardAllocations.SelectMany(a =>
+                    IncarnationOf(a.Key) is { } incarnation ? a.Value.Select(shard => (shard, incarnation)) : []
+                ),
+            ],
+            snapshot()
+        );
+        return Task.FromResult<IImmutableSet<string>>(
+            rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty // Each region must agree to a move: one that is silent would hold up the room.
+                ? ImmutableHashSet<string>.Empty
+                : ShardSpread.Leaving(Shares(currentShardAllocations), _every, time.GetUtcNow())
+        );
     }
 
     /// <summary>Null: it has just come, and the next look at the store finds it.</summary>
@@ -41,15 +60,22 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
 
     private List<ShardShare> Shares(IImmutableDictionary<IActorRef, IImmutableList<string>> allocations)
     {
-        var pins = (homes is null ? [] : snapshot().Live.Options.Pins)
-            .ToLookup(pin => pin.Value, pin => pin.Key, StringComparer.OrdinalIgnoreCase);
+        var pins = (homes is null ? [] : snapshot().Live.Options.Pins).ToLookup(
+            pin => pin.Value,
+            pin => pin.Key,
+            StringComparer.OrdinalIgnoreCase
+        );
         var (shares, gone) = (new List<ShardShare>(), new List<ShardShare>());
         foreach (var (region, shards) in allocations)
         {
             var node = IncarnationOf(region);
             // A member without a row may be writing to a copy of the database.
-            (node is null or { State: IncarnationState.Down } ? gone : shares)
-                .Add(new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy) { Pinned = [.. pins[node?.Name ?? ""]] });
+            (node is null or { State: IncarnationState.Down } ? gone : shares).Add(
+                new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy)
+                {
+                    Pinned = [.. pins[node?.Name ?? ""]],
+                }
+            );
         }
         return shares.Count > 0 ? shares : gone;
     }

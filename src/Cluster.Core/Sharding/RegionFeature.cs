@@ -34,17 +34,20 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     public void Enable(string? role)
     {
         Plan = new RegionPlan(typeName, role, IsBesideOthers: !Node.OwnsCluster);
-        if (!Node.OwnsCluster) Node.Capabilities.Add(NodeState.Participant);
+        if (!Node.OwnsCluster)
+            Node.Capabilities.Add(NodeState.Participant);
     }
 
     public override void Configure(NodeContext context)
     {
-        if (Plan is not null) ShardRegions.ExpectUnused(context.System, Plan);
+        if (Plan is not null)
+            ShardRegions.ExpectUnused(context.System, Plan);
     }
 
     public sealed override async Task StartRegionsAsync(NodeContext context)
     {
-        if (Plan is not { } plan) return;
+        if (Plan is not { } plan)
+            return;
         Region = await StartAsync(context, plan).ConfigureAwait(false);
         context.WhileServing.Start(stop => SuperviseAsync(context, plan, stop), context.Log);
     }
@@ -58,7 +61,8 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
         {
             await Region!.WatchAsync(stop).ConfigureAwait(false);
             await Task.Delay(RestartAfter, stop).ConfigureAwait(false);
-            if (Cluster.Get(context.System).SelfMember.Status != MemberStatus.Up) return;
+            if (Cluster.Get(context.System).SelfMember.Status != MemberStatus.Up)
+                return;
             Region = await StartAsync(context, plan).WaitAsync(stop).ConfigureAwait(false);
             RegionRestarted?.Invoke();
         }

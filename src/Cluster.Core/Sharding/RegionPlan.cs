@@ -16,7 +16,8 @@ internal sealed record RegionPlan(string TypeName, string? Role = null, bool IsB
 
     /// <summary>Says so if no member can host the entities; else null.</summary>
     public string? WithoutHosts(ActorSystem system) =>
-        Role is null || Cluster.Get(system).State.Members.Any(member => member.Status == MemberStatus.Up && member.HasRole(Role))
+        Role is null
+        || Cluster.Get(system).State.Members.Any(member => member.Status == MemberStatus.Up && member.HasRole(Role))
             ? null
             : $"No member has the role '{Role}', so calls to the region {Name} fail. Start a node with that role.";
 }

@@ -18,7 +18,11 @@ internal sealed class ShardCensus(ActorSystem system)
     /// <summary>What is known, and asks anew if that is old.</summary>
     public Counts Latest()
     {
-        if (Stopwatch.GetElapsedTime(Interlocked.Read(ref _askedAt)) > Fresh && Interlocked.Exchange(ref _asking, 1) == 0) _ = AskAsync();
+        if (
+            Stopwatch.GetElapsedTime(Interlocked.Read(ref _askedAt)) > Fresh
+            && Interlocked.Exchange(ref _asking, 1) == 0
+        )
+            _ = AskAsync();
         return _counts;
     }
 
@@ -30,11 +34,24 @@ internal sealed class ShardCensus(ActorSystem system)
             var self = Akka.Cluster.Cluster.Get(system).SelfAddress;
             foreach (var type in ClusterSharding.Get(system).ShardTypeNames)
             {
-                var stats = await ClusterSharding.Get(system).ShardRegion(type).Ask<ClusterShardingStats>(new GetClusterShardingStats(AnswerWithin), 2 * AnswerWithin).ConfigureAwait(false);
+                var stats = await ClusterSharding
+                    .Get(system)
+                    .ShardRegion(type)
+                    .Ask<ClusterShardingStats>(new GetClusterShardingStats(AnswerWithin), 2 * AnswerWithin)
+                    .ConfigureAwait(false);
                 foreach (var (node, region) in stats.Regions)
                 {
-                    shards.Add((type.StartsWith(RegionPlan.Prefix, StringComparison.Ordinal) ? type[RegionPlan.Prefix.Length..] : type, node, region.Stats.Count));
-                    if (node == self) entities += region.Stats.Values.Sum();
+                    shards.Add(
+                        (
+                            type.StartsWith(RegionPlan.Prefix, StringComparison.Ordinal)
+                                ? type[RegionPlan.Prefix.Length..]
+                                : type,
+                            node,
+                            region.Stats.Count
+                        )
+                    );
+                    if (node == self)
+                        entities += region.Stats.Values.Sum();
                 }
             }
             _counts = new Counts(shards.ToImmutable(), entities);

@@ -8,7 +8,12 @@ namespace ActorCluster.Sharding;
 /// <param name="Shards">In the order in which they came.</param>
 /// <param name="Capacity">Of the node, against that of the others.</param>
 /// <param name="EmptyBy">The node drains, and should have none by then; null: it does not drain.</param>
-internal sealed record ShardShare(IActorRef Region, ImmutableArray<string> Shards, double Capacity = 1, DateTimeOffset? EmptyBy = null)
+internal sealed record ShardShare(
+    IActorRef Region,
+    ImmutableArray<string> Shards,
+    double Capacity = 1,
+    DateTimeOffset? EmptyBy = null
+)
 {
     /// <summary>Shards that an operator wants on this node, wherever they are.</summary>
     public ImmutableHashSet<string> Pinned { get; init; } = [];

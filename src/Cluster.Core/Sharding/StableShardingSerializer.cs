@@ -16,7 +16,9 @@ internal sealed class StableShardingSerializer(ExtendedActorSystem system) : Clu
 
     private const int AkkasIdentifier = 13;
 
-    private static readonly Comparer<byte[]> s_bytewise = Comparer<byte[]>.Create(static (a, b) => a.AsSpan().SequenceCompareTo(b));
+    private static readonly Comparer<byte[]> s_bytewise = Comparer<byte[]>.Create(
+        static (a, b) => a.AsSpan().SequenceCompareTo(b)
+    );
 
     public override int Identifier => AkkasIdentifier;
 
@@ -33,9 +35,11 @@ internal sealed class StableShardingSerializer(ExtendedActorSystem system) : Clu
 
         fields.Sort(s_bytewise);
         var sorted = new List<byte>(message.Length);
-        foreach (var field in fields) sorted.AddRange(field);
+        foreach (var field in fields)
+            sorted.AddRange(field);
         return [.. sorted];
     }
 
-    public override byte[] ToBinary(object obj) => Manifest(obj) == CoordinatorState ? Sorted(base.ToBinary(obj)) : base.ToBinary(obj);
+    public override byte[] ToBinary(object obj) =>
+        Manifest(obj) == CoordinatorState ? Sorted(base.ToBinary(obj)) : base.ToBinary(obj);
 }

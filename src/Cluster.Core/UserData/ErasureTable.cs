@@ -20,44 +20,50 @@ internal sealed class ErasureTable(StoreAddress store)
 
     private readonly string _table = store.Table(Requests);
     private readonly string _completions = store.Table(Completions);
-    private readonly string _lastPosition = $"(SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)})";
+    private readonly string _lastPosition =
+        $"(SELECT coalesce(max(ordering), 1) FROM {store.Table(JournalSchema.Journal)})";
 
     public IReadOnlyList<string> Statements =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {_table}(
-            user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, messages BIGINT NOT NULL, done INTEGER NOT NULL, remains TEXT NOT NULL)
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {_table}(
+                    user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, messages BIGINT NOT NULL, done INTEGER NOT NULL, remains TEXT NOT NULL)
+                """,
+        ];
 
     public IReadOnlyList<string> ForCompletions =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {_completions}(
-            user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, complete INTEGER NOT NULL)
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {_completions}(
+                    user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, complete INTEGER NOT NULL)
+                """,
+        ];
 
     private string Joined => $"{_table} e LEFT JOIN {_completions} c ON c.user_name = e.user_name AND c.at = e.at";
 
     /// <summary>An erasure that is under way goes on; a finished one begins again.</summary>
-    public Task RequestAsync(StoreSession db, string user) => db.RunAllAsync(
-    [
-        new(
-            $"""
-            DELETE FROM {_table} WHERE done = 1 AND (user_name = @user OR user_name IN (
-                SELECT e.user_name FROM {Joined}
-                WHERE {IsComplete} AND e.at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})))
-            """,
-            ("user", user)),
-        new($"INSERT INTO {_table} VALUES(@user, {store.Sql.NowMs}, 0, 0, 0, '') ON CONFLICT DO NOTHING", ("user", user)),
-        new(
-            $"""
-            INSERT INTO {_completions} SELECT user_name, at, 0, 0 FROM {_table} WHERE user_name = @user
-            ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, complete = 0
-            """,
-            ("user", user)),
-    ]);
+    public Task RequestAsync(StoreSession db, string user) =>
+        db.RunAllAsync([
+            new(
+                $"""
+                DELETE FROM {_table} WHERE done = 1 AND (user_name = @user OR user_name IN (
+                    SELECT e.user_name FROM {Joined}
+                    WHERE {IsComplete} AND e.at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})))
+                """,
+                ("user", user)
+            ),
+            new(
+                $"INSERT INTO {_table} VALUES(@user, {store.Sql.NowMs}, 0, 0, 0, '') ON CONFLICT DO NOTHING",
+                ("user", user)
+            ),
+            new(
+                $"""
+                INSERT INTO {_completions} SELECT user_name, at, 0, 0 FROM {_table} WHERE user_name = @user
+                ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, complete = 0
+                """,
+                ("user", user)
+            ),
+        ]);
 
     public async Task<UserErasure?> FindAsync(StoreSession db, string user) =>
         (await ReadAsync(db, "WHERE e.user_name = @user", ("user", user)).ConfigureAwait(false)).FirstOrDefault();
@@ -66,36 +72,48 @@ internal sealed class ErasureTable(StoreAddress store)
     public Task<List<UserErasure>> OpenAsync(StoreSession db) =>
         ReadAsync(db, $"WHERE NOT {IsComplete} ORDER BY e.done, e.at LIMIT {Kept}");
 
-    public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) => ReadAsync(db, $"ORDER BY e.at DESC LIMIT {most}");
+    public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) =>
+        ReadAsync(db, $"ORDER BY e.at DESC LIMIT {most}");
 
     /// <summary>The position up to which the events of an id are those of an erased user; 0 for none.</summary>
-    public async Task<long> ErasedUpToAsync(StoreReader reader, string user) => (await reader.ReadAsync(
-        new StoreStatement(
-            $"""
-            SELECT position FROM {_completions} WHERE user_name = @user
-            UNION ALL SELECT position FROM {_table} WHERE user_name = @user AND done = 1
-            """,
-            ("user", user)),
-        row => row.GetInt64(0)).ConfigureAwait(false)).DefaultIfEmpty().Max();
+    public async Task<long> ErasedUpToAsync(StoreReader reader, string user) => (
+            await reader
+                .ReadAsync(
+                    new StoreStatement(
+                        $"""
+                        SELECT position FROM {_completions} WHERE user_name = @user
+                        UNION ALL SELECT position FROM {_table} WHERE user_name = @user AND done = 1
+                        """,
+                        ("user", user)
+                    ),
+                    row => row.GetInt64(0)
+                )
+                .ConfigureAwait(false)
+        ).DefaultIfEmpty().Max();
 
-    public StoreStatement Advance(UserErasure erasure, long position, long messages) => new(
-        $"UPDATE {_table} SET position = @position, messages = messages + @messages WHERE user_name = @user AND at = @at AND position < @position",
-        [("position", position), ("messages", messages), .. KeyOf(erasure)]);
+    public StoreStatement Advance(UserErasure erasure, long position, long messages) =>
+        new(
+            $"UPDATE {_table} SET position = @position, messages = messages + @messages WHERE user_name = @user AND at = @at AND position < @position",
+            [("position", position), ("messages", messages), .. KeyOf(erasure)]
+        );
 
     public StoreStatement[] Finish(UserErasure erasure, string remains) =>
-    [
-        new(
-            $"UPDATE {_table} SET done = 1, remains = @remains, position = {_lastPosition} WHERE user_name = @user AND at = @at",
-            [("remains", remains), .. KeyOf(erasure)]),
-        Complete(erasure),
-    ];
+        [
+            new(
+                $"UPDATE {_table} SET done = 1, remains = @remains, position = {_lastPosition} WHERE user_name = @user AND at = @at",
+                [("remains", remains), .. KeyOf(erasure)]
+            ),
+            Complete(erasure),
+        ];
 
-    public StoreStatement Complete(UserErasure erasure) => new(
-        $"""
-        INSERT INTO {_completions} SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
-        ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, position = excluded.position, complete = 1
-        """,
-        [.. KeyOf(erasure)]);
+    public StoreStatement Complete(UserErasure erasure) =>
+        new(
+            $"""
+            INSERT INTO {_completions} SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
+            ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, position = excluded.position, complete = 1
+            """,
+            [.. KeyOf(erasure)]
+        );
 
     private static (string, object)[] KeyOf(UserErasure erasure) =>
         [("user", erasure.User), ("at", erasure.RequestedAt.ToUnixTimeMilliseconds())];
@@ -115,8 +133,10 @@ internal sealed class ErasureTable(StoreAddress store)
         };
     }
 
-    private Task<List<UserErasure>> ReadAsync(StoreSession db, string which, params (string, object?)[] values) => db.ReadAsync(
-        ErasureOf,
-        $"SELECT e.user_name, e.at, e.position, e.messages, e.done, e.remains, c.complete, {_lastPosition} FROM {Joined} {which}",
-        values);
+    private Task<List<UserErasure>> ReadAsync(StoreSession db, string which, params (string, object?)[] values) =>
+        db.ReadAsync(
+            ErasureOf,
+            $"SELECT e.user_name, e.at, e.position, e.messages, e.done, e.remains, c.complete, {_lastPosition} FROM {Joined} {which}",
+            values
+        );
 }

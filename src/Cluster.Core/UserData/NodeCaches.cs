@@ -15,7 +15,8 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(5);
 
     /// <summary>Lets this node answer. An order is the user's id.</summary>
-    public static void Serve(ActorSystem system, ChatHost host) => system.ActorOf(Props.Create(() => new Dropper(host)), ActorName);
+    public static void Serve(ActorSystem system, ChatHost host) =>
+        system.ActorOf(Props.Create(() => new Dropper(host)), ActorName);
 
     /// <summary>Passes over members of a release that cannot do it. Their update empties their memory.</summary>
     /// <exception cref="HostException">A member has not confirmed it.</exception>
@@ -35,7 +36,10 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     {
         try
         {
-            await system.ActorSelection($"{member.Address}/user/{ActorName}").Ask<int>(user, s_answersWithin, stop).ConfigureAwait(false);
+            await system
+                .ActorSelection($"{member.Address}/user/{ActorName}")
+                .Ask<int>(user, s_answersWithin, stop)
+                .ConfigureAwait(false);
         }
         catch (AskTimeoutException)
         {
@@ -47,7 +51,8 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
     {
         protected override void OnReceive(object message)
         {
-            if (message is not string user) return;
+            if (message is not string user)
+                return;
             host.Erased(user);
             Sender.Tell(1); // A number needs no serializer of ours.
         }

@@ -8,16 +8,19 @@ public sealed class UnknownUserException : ArgumentException
     /// <summary>Creates the error for an id.</summary>
     /// <param name="user">The id.</param>
     public UnknownUserException(string user)
-        : this(user, remains: [])
-    {
-    }
+        : this(user, remains: []) { }
 
     /// <param name="user">The id.</param>
     /// <param name="remains">Where files may be left whose owner the database does not know.</param>
     internal UnknownUserException(string user, IEnumerable<string> remains)
-        : base(string.Join(
-            " ", remains.Prepend($"Nothing is stored of a user '{user}'. Give the exact id, not a display name; capitals count."))) =>
-        User = user;
+        : base(
+            string.Join(
+                " ",
+                remains.Prepend(
+                    $"Nothing is stored of a user '{user}'. Give the exact id, not a display name; capitals count."
+                )
+            )
+        ) => User = user;
 
     /// <summary>The id.</summary>
     public string User { get; }

@@ -11,8 +11,13 @@ using ActorCluster.Users;
 namespace ActorCluster.UserData;
 
 /// <summary>Carries out the stored erasures, one after the other, on the oldest member that has chat rooms and conferences, or else either.</summary>
-internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal journal, JournalStore writer, IReadOnlyList<RoomKindFeature> kinds)
-    : NodeFeature
+internal sealed class UserDataFeature(
+    NodeState node,
+    ChatHost host,
+    RoomJournal journal,
+    JournalStore writer,
+    IReadOnlyList<RoomKindFeature> kinds
+) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
@@ -34,8 +39,10 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
 
     public override void Configure(NodeContext context)
     {
-        if (kinds.Any(kind => kind.Plan is not null)) node.Capabilities.Add(Erases);
-        if (kinds.All(kind => kind.Plan is not null)) node.Capabilities.Add(ErasesAll);
+        if (kinds.Any(kind => kind.Plan is not null))
+            node.Capabilities.Add(Erases);
+        if (kinds.All(kind => kind.Plan is not null))
+            node.Capabilities.Add(ErasesAll);
     }
 
     public override Task BeforeJoiningAsync(NodeContext context)
@@ -46,24 +53,29 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (!node.Capabilities.Contains(Erases)) return;
-        context.Run(new("erasure", "The erasure of a user waits", s_lookEvery, stop => EraseAllAsync(context, stop))
-        {
-            IsHere = IsHere,
-            StepMax = TimeSpan.FromHours(1),
-            IsPaused = () => journal.IsAway(),
-            Clock = node.Clock,
-        });
+        if (!node.Capabilities.Contains(Erases))
+            return;
+        context.Run(
+            new("erasure", "The erasure of a user waits", s_lookEvery, stop => EraseAllAsync(context, stop))
+            {
+                IsHere = IsHere,
+                StepMax = TimeSpan.FromHours(1),
+                IsPaused = () => journal.IsAway(),
+                Clock = node.Clock,
+            }
+        );
     }
 
-    private bool IsHere() => node.IsSelf(TaskPlacement.OldestWith(node, ErasesAll) ?? TaskPlacement.OldestWith(node, Erases));
+    private bool IsHere() =>
+        node.IsSelf(TaskPlacement.OldestWith(node, ErasesAll) ?? TaskPlacement.OldestWith(node, Erases));
 
     /// <summary>An erasure that fails holds up no other. Its error is thrown once the others have had their turn.</summary>
     private async Task<NextStep> EraseAllAsync(NodeContext context, CancellationToken stop)
     {
         var open = await node.AdminLine.ReadAsync(new ErasureTable(node.Store).OpenAsync).ConfigureAwait(false);
         var older = node.MemberWithout(EraseCodec.Capability);
-        if (older is null) _waiting.Clear();
+        if (older is null)
+            _waiting.Clear();
         ExceptionDispatchInfo? failure = null;
         foreach (var erasure in open)
         {
@@ -72,7 +84,8 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
                 await EraseAsync(erasure, context, allCanFinish: older is null, stop).ConfigureAwait(false);
 
                 // One old request at a time, so that a new one does not wait for a thousand of them.
-                if (erasure.IsContentErased) break;
+                if (erasure.IsContentErased)
+                    break;
             }
             catch (Exception cause) when (!stop.IsCancellationRequested && !StoreErrors.IsOutage(cause))
             {
@@ -80,8 +93,10 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
             }
         }
 
-        _obstacle = older is null || open.Count == 0 ? null
-            : $"The erasure of a user waits: node {older} runs an older release. It is completed once all nodes are updated.";
+        _obstacle =
+            older is null || open.Count == 0
+                ? null
+                : $"The erasure of a user waits: node {older} runs an older release. It is completed once all nodes are updated.";
         failure?.Throw();
         return NextStep.AfterPeriod;
     }
@@ -89,16 +104,25 @@ internal sealed class UserDataFeature(NodeState node, ChatHost host, RoomJournal
     private async Task EraseAsync(UserErasure erasure, NodeContext context, bool allCanFinish, CancellationToken stop)
     {
         var key = (erasure.User, erasure.RequestedAt);
-        var eraser = new Eraser(erasure, host, journal, writer.EndingWith(context.System), new NodeCaches(node, context.System));
+        var eraser = new Eraser(
+            erasure,
+            host,
+            journal,
+            writer.EndingWith(context.System),
+            new NodeCaches(node, context.System)
+        );
         if (erasure.IsContentErased)
         {
-            if (allCanFinish) await eraser.CompleteAsync(stop).ConfigureAwait(false);
+            if (allCanFinish)
+                await eraser.CompleteAsync(stop).ConfigureAwait(false);
         }
         else if (!_waiting.Contains(key))
         {
             var remains = await eraser.EraseContentAsync(node.AdminLine, stop).ConfigureAwait(false);
-            if (allCanFinish) await eraser.FinishAsync(remains, stop).ConfigureAwait(false);
-            else _waiting.Add(key);
+            if (allCanFinish)
+                await eraser.FinishAsync(remains, stop).ConfigureAwait(false);
+            else
+                _waiting.Add(key);
         }
     }
 }

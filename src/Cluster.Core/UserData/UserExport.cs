@@ -20,7 +20,11 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private const long ComparedFirstBytesMax = 16 << 20;
 
     private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(1);
-    private static readonly JsonWriterOptions s_readable = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonWriterOptions s_readable = new()
+    {
+        Indented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
 
@@ -39,7 +43,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
         // The files come first, because the messages name each by its path.
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
-        await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel)).ConfigureAwait(false);
+        await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel))
+            .ConfigureAwait(false);
         await zip.DisposeAsync().ConfigureAwait(false);
     }
 
@@ -53,7 +58,10 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         if (await TryAddAsync(zip, file, cancel).ConfigureAwait(false) is { } ending)
-            await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id] = ending)).Open().DisposeAsync().ConfigureAwait(false);
+            await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id] = ending))
+                .Open()
+                .DisposeAsync()
+                .ConfigureAwait(false);
     }
 
     /// <summary>Returns the ending of a file that is left out; else null. An entry whose file turns out damaged lacks its end.</summary>
@@ -61,22 +69,28 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private async Task<string?> TryAddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
-        if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored) return ExportJson.Lost;
+        if (await new FileInventory(contents).FindAsync(file.Id).ConfigureAwait(false) is not { } stored)
+            return ExportJson.Lost;
         var spares = new SpareCopies(contents);
-        var check = file.Bytes <= ComparedFirstBytesMax || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
-            ? contents.CompareAsync(stored, cancel)
-            : contents.CheckAsync(stored, cancel);
+        var check =
+            file.Bytes <= ComparedFirstBytesMax || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
+                ? contents.CompareAsync(stored, cancel)
+                : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem)
             return await TryCopyAsync().ConfigureAwait(false) ? null : ExportJson.Lost;
-        if (await spares.TryReadFormerAsync(stored, CopyAsync, cancel).ConfigureAwait(false)) return null;
+        if (await spares.TryReadFormerAsync(stored, CopyAsync, cancel).ConfigureAwait(false))
+            return null;
         return stored.IsLoss(problem) && spares.DoubtAbout(stored) is null ? ExportJson.Lost : ExportJson.Unreadable;
 
         async Task<bool> TryCopyAsync()
         {
-            await using var content = await journal.Files.OpenAsync(file.Id, 0, file.Bytes, cancel).ConfigureAwait(false);
+            await using var content = await journal
+                .Files.OpenAsync(file.Id, 0, file.Bytes, cancel)
+                .ConfigureAwait(false);
             try
             {
-                if (content is not null) await CopyAsync(content).ConfigureAwait(false);
+                if (content is not null)
+                    await CopyAsync(content).ConfigureAwait(false);
                 return content is not null;
             }
             catch (DownloadException cause)
@@ -96,20 +110,30 @@ internal sealed class UserExport(string user, RoomJournal journal)
     {
         json.WriteStartObject();
         json.WriteString("user", user);
-        if (await journal.Names.OfAsync([user]).ConfigureAwait(false) is [var named]) json.WriteString("displayName", named.Name);
+        if (await journal.Names.OfAsync([user]).ConfigureAwait(false) is [var named])
+            json.WriteString("displayName", named.Name);
         if (await new PresenceStore(journal.Store).FindAsync(user).ConfigureAwait(false) is [var status])
         {
             json.WriteString("availability", $"{status.Show}");
             json.WriteString("status", status.Text);
-            if (status.SeenUnixMs > 0) json.WriteString("lastSeen", DateTimeOffset.FromUnixTimeMilliseconds(status.SeenUnixMs));
+            if (status.SeenUnixMs > 0)
+                json.WriteString("lastSeen", DateTimeOffset.FromUnixTimeMilliseconds(status.SeenUnixMs));
         }
 
         json.WriteStartArray("blocked");
-        for (var after = ""; await journal.Conversations.BlockedByAsync(user, after: after).ConfigureAwait(false) is [.., var last] some; after = last)
+        for (
+            var after = "";
+            await journal.Conversations.BlockedByAsync(user, after: after).ConfigureAwait(false) is [.., var last] some;
+            after = last
+        )
             some.ForEach(json.WriteStringValue);
         json.WriteEndArray();
         json.WriteStartArray("rooms");
-        for (var skip = 0; await journal.Lists.OfAsync(user, skip, withHidden: true).ConfigureAwait(false) is { Count: > 0 } rooms; skip += rooms.Count)
+        for (
+            var skip = 0;
+            await journal.Lists.OfAsync(user, skip, withHidden: true).ConfigureAwait(false) is { Count: > 0 } rooms;
+            skip += rooms.Count
+        )
         {
             foreach (var room in rooms)
             {
@@ -137,7 +161,8 @@ internal sealed class UserExport(string user, RoomJournal journal)
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
                 ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missing);
 
-            if (json.BytesPending > 0) sinceSent.Restart();
+            if (json.BytesPending > 0)
+                sinceSent.Restart();
             if (sinceSent.Elapsed > s_silenceMax)
             {
                 // JSON ignores a space, and a proxy would end an answer that stays silent.

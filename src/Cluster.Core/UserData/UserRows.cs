@@ -34,12 +34,13 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     public int Damaged { get; private set; }
 
     /// <summary>The user to whom an event does something; empty for none.</summary>
-    public static string TargetOf(RoomEvent happened) => happened switch
-    {
-        ManagedEvent managed => managed.Whom,
-        ConferenceEvent.Did did => did.Whom,
-        _ => "",
-    };
+    public static string TargetOf(RoomEvent happened) =>
+        happened switch
+        {
+            ManagedEvent managed => managed.Whom,
+            ConferenceEvent.Did did => did.Whom,
+            _ => "",
+        };
 
     /// <summary>The next rows, and the position up to which the journal was read; null at its end.</summary>
     /// <param name="after">The position to continue after.</param>
@@ -48,22 +49,38 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
     /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
     public async Task<(List<UserRow> Rows, long Reached)?> NextAsync(long after, long oldest = 0)
     {
-        var ends = await reader.ReadAsync(
-            new StoreStatement(
-                $"SELECT max(ordering) FROM (SELECT ordering FROM {_journal} WHERE ordering > @after ORDER BY ordering LIMIT {PositionsMax}) slice", ("after", after)),
-            row => row.IsDBNull(0) ? 0 : row.GetInt64(0)).ConfigureAwait(false);
-        if (ends is not [> 0 and var last]) return null;
+        var ends = await reader
+            .ReadAsync(
+                new StoreStatement(
+                    $"SELECT max(ordering) FROM (SELECT ordering FROM {_journal} WHERE ordering > @after ORDER BY ordering LIMIT {PositionsMax}) slice",
+                    ("after", after)
+                ),
+                row => row.IsDBNull(0) ? 0 : row.GetInt64(0)
+            )
+            .ConfigureAwait(false);
+        if (ends is not [> 0 and var last])
+            return null;
 
-        var rows = await reader.ReadAsync(
-            new StoreStatement(
-                $"""
-                SELECT ordering, persistence_id, sequence_number, manifest, message FROM {_journal}
-                WHERE ordering > @after AND ordering <= @last AND created >= @oldest AND {store.Sql.HasBytes("message", "user")}
-                {(SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "")}
-                ORDER BY ordering LIMIT {RowsMax}
-                """,
-                ("after", after), ("last", last), ("oldest", oldest), ("user", Encoding.UTF8.GetBytes(user))),
-            row => (Position: row.GetInt64(0), Row: JournalSchema.IsOfARoom(row.GetString(1)) ? RowOf(row) : null)).ConfigureAwait(false);
+        var rows = await reader
+            .ReadAsync(
+                new StoreStatement(
+                    $"""
+                    SELECT ordering, persistence_id, sequence_number, manifest, message FROM {_journal}
+                    WHERE ordering > @after AND ordering <= @last AND created >= @oldest AND {store.Sql.HasBytes(
+                        "message",
+                        "user"
+                    )}
+                    {(SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "")}
+                    ORDER BY ordering LIMIT {RowsMax}
+                    """,
+                    ("after", after),
+                    ("last", last),
+                    ("oldest", oldest),
+                    ("user", Encoding.UTF8.GetBytes(user))
+                ),
+                row => (Position: row.GetInt64(0), Row: JournalSchema.IsOfARoom(row.GetString(1)) ? RowOf(row) : null)
+            )
+            .ConfigureAwait(false);
         return ([.. rows.Select(read => read.Row).OfType<UserRow>()], rows.Count == RowsMax ? rows[^1].Position : last);
     }
 
@@ -81,7 +98,9 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             return null;
         }
 
-        return stored.Event.User == user || (AlsoAsTarget && TargetOf(stored.Event) == user)
+        return
+            stored.Event.User == user
+            || (AlsoAsTarget && TargetOf(stored.Event) == user)
             || (stored.Event is SaidEvent said && said.HasReactionOf(user))
             ? new UserRow(row.GetInt64(0), RoomJournal.RoomOf(row.GetString(1)), row.GetInt64(2), stored, bytes)
             : null;

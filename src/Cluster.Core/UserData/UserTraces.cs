@@ -26,15 +26,22 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     {
         string[] tables =
         [
-            RoomSchema.Members, RoomSchema.DisplayNames, RoomSchema.Blocks, PresenceStore.Table, FileTables.FilesName,
-            ErasureTable.Requests, ErasureTable.Completions,
+            RoomSchema.Members,
+            RoomSchema.DisplayNames,
+            RoomSchema.Blocks,
+            PresenceStore.Table,
+            FileTables.FilesName,
+            ErasureTable.Requests,
+            ErasureTable.Completions,
         ];
         var rows = tables.Select(table => $"EXISTS (SELECT 1 FROM {store.Table(table)} WHERE user_name = @user)");
         var any = new StoreStatement($"SELECT 1 WHERE {string.Join(" OR ", rows)}", ("user", user));
-        if ((await reader.ReadAsync(any, _ => true).ConfigureAwait(false)).Count > 0) return true;
+        if ((await reader.ReadAsync(any, _ => true).ConfigureAwait(false)).Count > 0)
+            return true;
         await foreach (var rooms in RoomsAsync(skipsMessages: false, cancel).ConfigureAwait(false))
         {
-            if (rooms.Count > 0) return true;
+            if (rooms.Count > 0)
+                return true;
         }
 
         return false;
@@ -42,22 +49,32 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
 
     /// <summary>The keys of the rooms that name the id, a few at a time. A room may come more than once.</summary>
     /// <remarks>The journal comes first, because the retention moves events from there into snapshots.</remarks>
-    public async IAsyncEnumerable<List<string>> RoomsAsync(bool skipsMessages, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<List<string>> RoomsAsync(
+        bool skipsMessages,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        foreach (var source in new[] { InJournalAsync(skipsMessages, cancel), InSnapshotsAsync(cancel), ListedAsync(cancel) })
+        foreach (
+            var source in new[] { InJournalAsync(skipsMessages, cancel), InSnapshotsAsync(cancel), ListedAsync(cancel) }
+        )
         {
-            await foreach (var rooms in source.ConfigureAwait(false)) yield return rooms;
+            await foreach (var rooms in source.ConfigureAwait(false))
+                yield return rooms;
         }
     }
 
     /// <summary>The keys of the rooms in the user's own list, a few at a time.</summary>
     public async IAsyncEnumerable<List<string>> ListedAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        var page = $"SELECT room FROM {store.Table(RoomSchema.Members)} WHERE user_name = @user AND room > @after ORDER BY room LIMIT {RowsAtOnce}";
+        var page =
+            $"SELECT room FROM {store.Table(RoomSchema.Members)} WHERE user_name = @user AND room > @after ORDER BY room LIMIT {RowsAtOnce}";
         for (var after = ""; ; cancel.ThrowIfCancellationRequested())
         {
-            var ids = await reader.ReadAsync(new(page, ("user", user), ("after", after)), row => row.GetString(0)).ConfigureAwait(false);
-            if (ids.Count == 0) yield break;
+            var ids = await reader
+                .ReadAsync(new(page, ("user", user), ("after", after)), row => row.GetString(0))
+                .ConfigureAwait(false);
+            if (ids.Count == 0)
+                yield break;
             yield return ids.ConvertAll(RoomJournal.RoomOf);
             after = ids[^1];
         }
@@ -70,27 +87,42 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         var id = RoomJournal.IdOf(room);
         var last = new StoreStatement(
             $"SELECT coalesce(max(sequence_number), 0) FROM {_journal} WHERE persistence_id = @id AND ordering + 0 <= @position",
-            ("id", id), ("position", position));
-        if (await reader.ReadAsync(last, row => row.GetInt64(0)).ConfigureAwait(false) is not [> 0 and var upTo]) return null;
+            ("id", id),
+            ("position", position)
+        );
+        if (await reader.ReadAsync(last, row => row.GetInt64(0)).ConfigureAwait(false) is not [> 0 and var upTo])
+            return null;
 
         var kind = RoomKey.KindOf(room);
         var later = new StoreStatement(
             $"""
             SELECT manifest, message FROM {_journal} WHERE persistence_id = @id AND sequence_number > @upTo
-            {(kind == RoomKind.Direct ? "" : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}")}
+            {(
+                kind == RoomKind.Direct
+                    ? ""
+                    : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}"
+            )}
             """,
-            ("id", id), ("upTo", upTo), ("user", Encoding.UTF8.GetBytes(user)));
-        return await reader.RunAsync(later, async rows =>
-        {
-            var kept = Gains.None;
-            while (await rows.ReadAsync().ConfigureAwait(false))
+            ("id", id),
+            ("upTo", upTo),
+            ("user", Encoding.UTF8.GetBytes(user))
+        );
+        return await reader
+            .RunAsync(later, async rows =>
             {
-                if (Readable(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1))) is { } stored)
-                    kept |= Erased.GainsBy(stored.Event, kind, user);
-            }
+                var kept = Gains.None;
+                while (await rows.ReadAsync().ConfigureAwait(false))
+                {
+                    if (
+                        Readable(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1))) is
+                        { } stored
+                    )
+                        kept |= Erased.GainsBy(stored.Event, kind, user);
+                }
 
-            return new EraseCommand(user) { UpTo = upTo, Kept = kept };
-        }).ConfigureAwait(false);
+                return new EraseCommand(user) { UpTo = upTo, Kept = kept };
+            })
+            .ConfigureAwait(false);
     }
 
     /// <summary>Null for a damaged row, which stops its room and must not stop an erasure.</summary>
@@ -107,10 +139,17 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         }
     }
 
-    private async IAsyncEnumerable<List<string>> InJournalAsync(bool skipsMessages, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<List<string>> InJournalAsync(
+        bool skipsMessages,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var rows = new UserRows(store, reader, user) { AlsoAsTarget = true, SkipsMessages = skipsMessages };
-        for (var position = 0L; await rows.NextAsync(position).ConfigureAwait(false) is var (found, reached); position = reached)
+        for (
+            var position = 0L;
+            await rows.NextAsync(position).ConfigureAwait(false) is var (found, reached);
+            position = reached
+        )
         {
             cancel.ThrowIfCancellationRequested();
             yield return found.ConvertAll(row => row.Room);
@@ -121,22 +160,33 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     {
         var page = $"""
             SELECT persistence_id, snapshot FROM {store.Table(JournalSchema.Snapshots)}
-            WHERE persistence_id > @after AND manifest = '{RoomWire.Snapshot}' AND {store.Sql.HasBytes("snapshot", "user")}
+            WHERE persistence_id > @after AND manifest = '{RoomWire.Snapshot}' AND {store.Sql.HasBytes(
+                "snapshot",
+                "user"
+            )}
             ORDER BY persistence_id LIMIT {SnapshotsAtOnce}
             """;
         for (var after = ""; ; cancel.ThrowIfCancellationRequested())
         {
-            var rows = await reader.ReadAsync(
-                new(page, ("after", after), ("user", Encoding.UTF8.GetBytes(user))),
-                row => (Id: row.GetString(0), HasUser: HasUser(row.GetFieldValue<byte[]>(1)))).ConfigureAwait(false);
-            if (rows.Count == 0) yield break;
+            var rows = await reader
+                .ReadAsync(new(page, ("after", after), ("user", Encoding.UTF8.GetBytes(user))), row =>
+                    (Id: row.GetString(0), HasUser: HasUser(row.GetFieldValue<byte[]>(1)))
+                )
+                .ConfigureAwait(false);
+            if (rows.Count == 0)
+                yield break;
             yield return [.. rows.Where(row => row.HasUser).Select(row => RoomJournal.RoomOf(row.Id))];
             after = rows[^1].Id;
         }
     }
 
-    private bool HasUser(byte[] bytes) => Readable(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
-        && (snapshot.CreatedBy == user || charter.LastOwner == user || snapshot.Members.Any(member => member.User == user)
+    private bool HasUser(byte[] bytes) =>
+        Readable(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
+        && (
+            snapshot.CreatedBy == user
+            || charter.LastOwner == user
+            || snapshot.Members.Any(member => member.User == user)
             || charter.Invited.Concat(charter.FormerGuests).Concat(charter.Blockers).Contains(user)
-            || (snapshot.State is ConferenceState conference && conference.People.Any(person => person.Name == user)));
+            || (snapshot.State is ConferenceState conference && conference.People.Any(person => person.Name == user))
+        );
 }

@@ -27,7 +27,9 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
             for (var sent = ""; ; await Task.Delay(Every, over.Token).ConfigureAwait(false))
             {
                 var now = await Latest().WaitAsync(over.Token).ConfigureAwait(false);
-                await context.Response.WriteAsync($"retry: 500\ndata: {(now == sent ? "null" : now)}\n\n", over.Token).ConfigureAwait(false);
+                await context
+                    .Response.WriteAsync($"retry: 500\ndata: {(now == sent ? "null" : now)}\n\n", over.Token)
+                    .ConfigureAwait(false);
                 await context.Response.Body.FlushAsync(over.Token).ConfigureAwait(false);
                 sent = now;
             }
@@ -42,9 +44,12 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
     {
         lock (_lock)
         {
-            if (_latest is not null && (!_latest.IsCompleted || Stopwatch.GetElapsedTime(_askedAt) < Every)) return _latest;
+            if (_latest is not null && (!_latest.IsCompleted || Stopwatch.GetElapsedTime(_askedAt) < Every))
+                return _latest;
             _askedAt = Stopwatch.GetTimestamp();
-            return _latest = Task.Run(async () => (await cluster().ViewAsync("overview", Asked.Nothing).ConfigureAwait(false)).ToJsonString());
+            return _latest = Task.Run(async () =>
+                (await cluster().ViewAsync("overview", Asked.Nothing).ConfigureAwait(false)).ToJsonString()
+            );
         }
     }
 }

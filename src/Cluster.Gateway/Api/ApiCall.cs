@@ -34,7 +34,8 @@ internal sealed class ApiCall : UserCall
     }
 
     /// <summary>A command that has no fields but the route's room.</summary>
-    public ClientFrame.Command Bare(string name) => new(1, name, Input.Address, Text: null, Prev: 0, After: -1, Limit: -1, Users: []);
+    public ClientFrame.Command Bare(string name) =>
+        new(1, name, Input.Address, Text: null, Prev: 0, After: -1, Limit: -1, Users: []);
 
     /// <summary>The key of the route's room, for a request that only reads.</summary>
     public async Task<string> RoomAsync() => (await ResolveAsync(Bare("history")).ConfigureAwait(false)).Room!;

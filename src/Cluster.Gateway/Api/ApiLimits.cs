@@ -10,13 +10,18 @@ internal sealed class ApiLimits
 
     /// <summary>Streams count as connections instead.</summary>
     public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle) =>
-        pattern.EndsWith("/events", StringComparison.Ordinal) ? handle
-        : call => WithinAsync(call.Caller.User, isSearch: pattern.Split('/')[^1] is "search" or "directory", () => handle(call));
+        pattern.EndsWith("/events", StringComparison.Ordinal)
+            ? handle
+            : call =>
+                WithinAsync(call.Caller.User, isSearch: pattern.Split('/')[^1] is "search" or "directory", () =>
+                    handle(call)
+                );
 
     public async Task WithinAsync(string user, bool isSearch, Func<Task> handle)
     {
         var places = isSearch ? _searches : _requests;
-        if (!places.TryEnter(user)) throw ApiProblem.Later("Busy", "Too many such requests are under way; wait for their answers first.");
+        if (!places.TryEnter(user))
+            throw ApiProblem.Later("Busy", "Too many such requests are under way; wait for their answers first.");
         try
         {
             await handle().ConfigureAwait(false);

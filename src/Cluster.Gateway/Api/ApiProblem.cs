@@ -11,67 +11,86 @@ namespace ActorCluster.Gateway;
 internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Message)
 {
     public ApiProblem(string code, string message)
-        : this(new Rejection(code, message))
-    {
-    }
+        : this(new Rejection(code, message)) { }
 
     public Rejection Rejection => rejection;
 
-    private int Status => rejection.Code switch
-    {
-        Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" or "FileEmpty" or "FileCutOff" => 400,
-        "NoUser" or "Expired" => 401,
-        "ForeignOrigin" or "NotInRoom" or "NotAllowed" or "NotInvited" or "Removed" or "NotHost" or "Locked" or "Blocked" or "NotOnStage" => 403,
-        "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
-        "PreconditionFailed" => 412,
-        "DataTooLarge" or "BodyTooLarge" or "FileTooLarge" => 413,
-        "NotJson" => 415,
-        "BadRange" => 416,
-        "Filtered" or "IdUsed" => 422,
-        "Busy" or "TooManyFiles" => 429,
-        "Faulted" or "FileDamaged" => 500,
-        "NotHosted" => 501,
-        "Unavailable" or "StoreUnavailable" or "Timeout" or "NotSupported" or "FilterFailed" or "Full" => 503,
-        _ => 409,
-    };
+    private int Status =>
+        rejection.Code switch
+        {
+            Rejection.BadCommand or "BadRoomName" or "DataTooDeep" or "TextTooLong" or "FileEmpty" or "FileCutOff" =>
+                400,
+            "NoUser" or "Expired" => 401,
+            "ForeignOrigin"
+            or "NotInRoom"
+            or "NotAllowed"
+            or "NotInvited"
+            or "Removed"
+            or "NotHost"
+            or "Locked"
+            or "Blocked"
+            or "NotOnStage" => 403,
+            "NoSuchMessage" or "NoSuchFile" or "NobodyThere" or "UnknownUser" or "NotFound" => 404,
+            "PreconditionFailed" => 412,
+            "DataTooLarge" or "BodyTooLarge" or "FileTooLarge" => 413,
+            "NotJson" => 415,
+            "BadRange" => 416,
+            "Filtered" or "IdUsed" => 422,
+            "Busy" or "TooManyFiles" => 429,
+            "Faulted" or "FileDamaged" => 500,
+            "NotHosted" => 501,
+            "Unavailable" or "StoreUnavailable" or "Timeout" or "NotSupported" or "FilterFailed" or "Full" => 503,
+            _ => 409,
+        };
 
     public static ApiProblem Invalid(string message) => new(Rejection.BadCommand, message);
 
     /// <summary>Null for an exception that is a bug.</summary>
-    public static ApiProblem? Of(Exception cause) => cause switch
-    {
-        ApiProblem problem => problem,
-        HostException { Kind: HostFailure.IdUsed } =>
-            new("IdUsed", "This idempotency key was used for another request to this room. Give each request its own."),
-        _ => Failures.Of(cause) switch
+    public static ApiProblem? Of(Exception cause) =>
+        cause switch
         {
-            null => null,
-            { RetryAfterMs: Failures.AnyPause } failure => Later(failure.Code, failure.Message),
-            var failure => new(failure),
-        },
-    };
+            ApiProblem problem => problem,
+            HostException { Kind: HostFailure.IdUsed } => new(
+                "IdUsed",
+                "This idempotency key was used for another request to this room. Give each request its own."
+            ),
+            _ => Failures.Of(cause) switch
+            {
+                null => null,
+                { RetryAfterMs: Failures.AnyPause } failure => Later(failure.Code, failure.Message),
+                var failure => new(failure),
+            },
+        };
 
-    public static ApiProblem Later(string code, string message) => new(new Rejection(code, message) { RetryAfterMs = 1_000 });
+    public static ApiProblem Later(string code, string message) =>
+        new(new Rejection(code, message) { RetryAfterMs = 1_000 });
 
     public async Task WriteAsync(HttpResponse response)
     {
         response.StatusCode = Status;
         response.ContentType = "application/problem+json";
-        if (Status == StatusCodes.Status401Unauthorized) response.Headers.WWWAuthenticate = "Bearer";
+        if (Status == StatusCodes.Status401Unauthorized)
+            response.Headers.WWWAuthenticate = "Bearer";
         if (rejection.RetryAfterMs is { } ms)
         {
             response.Headers.RetryAfter = ((ms + 999) / 1_000).ToString(CultureInfo.InvariantCulture);
             response.Headers.Append("Access-Control-Expose-Headers", "Retry-After");
         }
-        await response.Body.WriteAsync(ServerFrames.Write(w =>
-        {
-            w.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
-            w.WriteNumber("status", Status);
-            w.WriteString("detail", rejection.Message);
-            w.WriteString("code", rejection.Code);
-            w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
-            if (rejection.RetryAfterMs is { } delay) w.WriteNumber("afterMs", delay);
-            if (rejection.Starts is { } starts) w.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
-        })).ConfigureAwait(false);
+        await response
+            .Body.WriteAsync(
+                ServerFrames.Write(w =>
+                {
+                    w.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
+                    w.WriteNumber("status", Status);
+                    w.WriteString("detail", rejection.Message);
+                    w.WriteString("code", rejection.Code);
+                    w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
+                    if (rejection.RetryAfterMs is { } delay)
+                        w.WriteNumber("afterMs", delay);
+                    if (rejection.Starts is { } starts)
+                        w.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
+                })
+            )
+            .ConfigureAwait(false);
     }
 }

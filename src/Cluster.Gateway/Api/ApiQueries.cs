@@ -17,9 +17,10 @@ internal static class ApiQueries
     public static async Task OwnRoomsAsync(ApiCall call)
     {
         var (cursor, limit) = (call.Input.Cursor, LimitOf(call));
-        if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid) throw new ApiProblem(invalid);
+        if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid)
+            throw new ApiProblem(invalid);
         List<OwnRoom> own = [];
-        for (var skip = 0L; skip < OwnRooms.SearchedMax;)
+        for (var skip = 0L; skip < OwnRooms.SearchedMax; )
         {
             var some = await call.AskAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
             own.AddRange(some.Rooms);
@@ -27,32 +28,39 @@ internal static class ApiQueries
         }
 
         // By key, because the order of activity changes between two pages.
-        var rest = own.DistinctBy(room => room.Room).Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
-            .OrderBy(room => room.Room, StringComparer.Ordinal).ToList();
+        var rest = own.DistinctBy(room => room.Room)
+            .Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
+            .OrderBy(room => room.Room, StringComparer.Ordinal)
+            .ToList();
         var page = rest.Take((int)limit).ToList();
         await call.ReplyAsync(w =>
-        {
-            RoomFrames.WriteOwn(w, page, call.Caller.User);
-            if (page.Count < rest.Count) WriteNext(w, page[^1].Room);
-        }).ConfigureAwait(false);
+            {
+                RoomFrames.WriteOwn(w, page, call.Caller.User);
+                if (page.Count < rest.Count)
+                    WriteNext(w, page[^1].Room);
+            })
+            .ConfigureAwait(false);
     }
 
     public static async Task AllRoomsAsync(ApiCall call)
     {
-        var (rooms, next) = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        var (rooms, next) = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call)))
+            .ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            w.WriteStartArray("rooms");
-            foreach (var room in rooms)
             {
-                w.WriteStartObject();
-                WriteAnyAddress(w, room.Room);
-                RoomFrames.WriteInfo(w, room);
-                w.WriteEndObject();
-            }
-            w.WriteEndArray();
-            if (next.Length > 0) WriteNext(w, next);
-        }).ConfigureAwait(false);
+                w.WriteStartArray("rooms");
+                foreach (var room in rooms)
+                {
+                    w.WriteStartObject();
+                    WriteAnyAddress(w, room.Room);
+                    RoomFrames.WriteInfo(w, room);
+                    w.WriteEndObject();
+                }
+                w.WriteEndArray();
+                if (next.Length > 0)
+                    WriteNext(w, next);
+            })
+            .ConfigureAwait(false);
     }
 
     public static async Task RoomAsync(ApiCall call)
@@ -61,7 +69,8 @@ internal static class ApiQueries
         if (ConferenceKey.Is(room))
         {
             var (state, status) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
-            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, status, call.Caller.User)).ConfigureAwait(false);
+            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, status, call.Caller.User))
+                .ConfigureAwait(false);
             return;
         }
         var info = await call.AskAsync(new RoomInfoRequest(room)).ConfigureAwait(false);
@@ -70,12 +79,17 @@ internal static class ApiQueries
 
     public static async Task DirectoryAsync(ApiCall call)
     {
-        var page = await call.AskAsync(new DirectoryRequest(call.Input.Text("text") ?? "", call.Input.Cursor, LimitOf(call))).ConfigureAwait(false);
+        var page = await call.AskAsync(
+                new DirectoryRequest(call.Input.Text("text") ?? "", call.Input.Cursor, LimitOf(call))
+            )
+            .ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            RoomFrames.WriteListed(w, page.Rooms);
-            if (page.Next.Length > 0) WriteNext(w, page.Next);
-        }).ConfigureAwait(false);
+            {
+                RoomFrames.WriteListed(w, page.Rooms);
+                if (page.Next.Length > 0)
+                    WriteNext(w, page.Next);
+            })
+            .ConfigureAwait(false);
     }
 
     public static async Task BlockedAsync(ApiCall call)
@@ -87,12 +101,17 @@ internal static class ApiQueries
     public static async Task MembersAsync(ApiCall call, bool invited)
     {
         var room = await call.RoomAsync().ConfigureAwait(false);
-        var members = await call.AskAsync(new MembersRequest(room, call.Input.Cursor, LimitOf(call)) { Invited = invited }).ConfigureAwait(false);
+        var members = await call.AskAsync(
+                new MembersRequest(room, call.Input.Cursor, LimitOf(call)) { Invited = invited }
+            )
+            .ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            RoomFrames.WriteMembers(w, members);
-            if (members.Count == LimitOf(call)) WriteNext(w, members[^1].User);
-        }).ConfigureAwait(false);
+            {
+                RoomFrames.WriteMembers(w, members);
+                if (members.Count == LimitOf(call))
+                    WriteNext(w, members[^1].User);
+            })
+            .ConfigureAwait(false);
     }
 
     /// <summary>Backwards from the newest event or from <c>before</c>, or with <c>after</c> forwards. The cursor keeps the direction.</summary>
@@ -111,19 +130,31 @@ internal static class ApiQueries
             },
         };
         var room = await call.RoomAsync().ConfigureAwait(false);
-        var request = new HistoryRequest(room, from, isBackwards, LimitOf(call)) { OnlyMessages = call.Input.Flag("onlyMessages") };
+        var request = new HistoryRequest(room, from, isBackwards, LimitOf(call))
+        {
+            OnlyMessages = call.Input.Flag("onlyMessages"),
+        };
         var page = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            HistoryFrames.Write(w, page);
-            if (page.Next > 0) WriteNext(w, $"{(isBackwards ? "" : ">")}{page.Next}");
-        }).ConfigureAwait(false);
+            {
+                HistoryFrames.Write(w, page);
+                if (page.Next > 0)
+                    WriteNext(w, $"{(isBackwards ? "" : ">")}{page.Next}");
+            })
+            .ConfigureAwait(false);
     }
 
     public static async Task SearchAsync(ApiCall call)
     {
         var room = call.Input.Address is null ? null : await call.RoomAsync().ConfigureAwait(false);
-        var (named, _) = await call.ResolveAsync(call.Bare("search") with { Room = null, Fields = new() { Author = call.Input.Text("author") ?? "" } }).ConfigureAwait(false);
+        var (named, _) = await call.ResolveAsync(
+                call.Bare("search") with
+                {
+                    Room = null,
+                    Fields = new() { Author = call.Input.Text("author") ?? "" },
+                }
+            )
+            .ConfigureAwait(false);
         var query = new MessageQuery(call.Input.Text("text") ?? "")
         {
             Author = named.Fields.Author,
@@ -134,26 +165,35 @@ internal static class ApiQueries
         await ReplyAsync(call, new SearchRequest(room, query, LimitOf(call), BeforeOf(call))).ConfigureAwait(false);
     }
 
-    public static Task MentionsAsync(ApiCall call) => ReplyAsync(call, new MentionsRequest(LimitOf(call), BeforeOf(call)));
+    public static Task MentionsAsync(ApiCall call) =>
+        ReplyAsync(call, new MentionsRequest(LimitOf(call), BeforeOf(call)));
 
     public static async Task PinsAsync(ApiCall call) =>
-        await ReplyAsync(call, new PinnedMessagesRequest(await call.RoomAsync().ConfigureAwait(false), BeforeOf(call))).ConfigureAwait(false);
+        await ReplyAsync(call, new PinnedMessagesRequest(await call.RoomAsync().ConfigureAwait(false), BeforeOf(call)))
+            .ConfigureAwait(false);
 
     public static async Task PresenceAsync(ApiCall call)
     {
-        var (asked, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") }).ConfigureAwait(false);
-        var people = await call.AskAsync(new PresenceQuery(asked.Users) { Unknown = asked.Unknown.Length }).ConfigureAwait(false);
+        var (asked, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") })
+            .ConfigureAwait(false);
+        var people = await call.AskAsync(new PresenceQuery(asked.Users) { Unknown = asked.Unknown.Length })
+            .ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            UserFrames.WritePeople(w, people);
-            UserFrames.WriteUnknown(w, asked.Unknown);
-        }).ConfigureAwait(false);
+            {
+                UserFrames.WritePeople(w, people);
+                UserFrames.WriteUnknown(w, asked.Unknown);
+            })
+            .ConfigureAwait(false);
     }
 
     public static async Task UsersAsync(ApiCall call)
     {
-        var (asked, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") }).ConfigureAwait(false);
-        var request = new UsersRequest(asked.Users, call.Input.Text("text"), LimitOf(call)) { Unknown = asked.Unknown.Length };
+        var (asked, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") })
+            .ConfigureAwait(false);
+        var request = new UsersRequest(asked.Users, call.Input.Text("text"), LimitOf(call))
+        {
+            Unknown = asked.Unknown.Length,
+        };
         var profiles = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w => UserFrames.WriteProfiles(w, profiles)).ConfigureAwait(false);
     }
@@ -162,17 +202,22 @@ internal static class ApiQueries
     {
         var page = await call.AskAsync(request).ConfigureAwait(false);
         await call.ReplyAsync(w =>
-        {
-            if (RoomFrames.WriteFound(w, page, call.Input.Address, call.Caller.User) is > 0 and var before) WriteNext(w, $"{before}");
-        }).ConfigureAwait(false);
+            {
+                if (RoomFrames.WriteFound(w, page, call.Input.Address, call.Caller.User) is > 0 and var before)
+                    WriteNext(w, $"{before}");
+            })
+            .ConfigureAwait(false);
     }
 
     private static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
 
     private static long BeforeOf(ApiCall call) =>
-        call.Input.Cursor is { Length: > 0 } cursor ? ApiInput.NumberOf("cursor", cursor) : call.Input.Number("before") ?? 0;
+        call.Input.Cursor is { Length: > 0 } cursor
+            ? ApiInput.NumberOf("cursor", cursor)
+            : call.Input.Number("before") ?? 0;
 
-    private static void WriteNext(Utf8JsonWriter w, string position) => w.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
+    private static void WriteNext(Utf8JsonWriter w, string position) =>
+        w.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
     /// <summary>The caller need not be one of a conversation's users, so both are named.</summary>
     private static void WriteAnyAddress(Utf8JsonWriter w, string room)
@@ -183,7 +228,8 @@ internal static class ApiQueries
             return;
         }
         w.WriteStartArray("users");
-        foreach (var user in RoomKey.PeopleOf(room)) w.WriteStringValue(user);
+        foreach (var user in RoomKey.PeopleOf(room))
+            w.WriteStringValue(user);
         w.WriteEndArray();
     }
 }

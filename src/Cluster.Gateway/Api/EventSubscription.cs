@@ -19,7 +19,12 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     /// <summary>A whole stream. It ends after <c>left</c>, or when the database has gone back and the client must resume.</summary>
     /// <exception cref="ApiProblem">Before the first event: the user may not read the room, or the node cannot serve.</exception>
     public static async IAsyncEnumerable<StreamEvent> StreamAsync(
-        ClusterGateway gateway, Subscriber subscriber, string key, StreamPosition from, [EnumeratorCancellation] CancellationToken stop)
+        ClusterGateway gateway,
+        Subscriber subscriber,
+        string key,
+        StreamPosition from,
+        [EnumeratorCancellation] CancellationToken stop
+    )
     {
         var start = UserCall.ValueOf(await subscriber.FindStartAsync(key, from).ConfigureAwait(false));
         if (stop.IsCancellationRequested || !gateway.TakesClients)
@@ -30,7 +35,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         try
         {
             yield return StreamEvent.Mark(start.Rewind is null ? "ready" : "rewind", start.After, start.At);
-            await foreach (var next in subscription.EventsAsync(stop).ConfigureAwait(false)) yield return next;
+            await foreach (var next in subscription.EventsAsync(stop).ConfigureAwait(false))
+                yield return next;
         }
         finally
         {
@@ -50,16 +56,20 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             var outcome = await ReadAsync(items, ItemsPerRead).AsTask().WaitAsync(stop).ConfigureAwait(false);
             foreach (var item in items.TakeWhile(_ => _end is null && !IsOutdated))
             {
-                if (TryHold(item, Now)) continue;
-                if (TakeHeld() is { } before) yield return EventOf(before);
+                if (TryHold(item, Now))
+                    continue;
+                if (TakeHeld() is { } before)
+                    yield return EventOf(before);
                 _at = item.AtUnixMs;
                 yield return new StreamEvent("item", item.Seq, _at, ServerFrames.Item(Take(item)));
-                if (EndsWith(item)) _end ??= ReasonOf(item.Event);
+                if (EndsWith(item))
+                    _end ??= ReasonOf(item.Event);
             }
 
             foreach (var growth in TakeGrowth().TakeWhile(_ => _end is null))
                 yield return new StreamEvent("grow", After, _at, ServerFrames.Grow(growth));
-            if (_end is null && Relay is not null && Now >= Held?.DueAt) yield return EventOf(TakeHeld()!);
+            if (_end is null && Relay is not null && Now >= Held?.DueAt)
+                yield return EventOf(TakeHeld()!);
             if (outcome == ReadOutcome.Skipped)
             {
                 _at = 0;
@@ -72,12 +82,20 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             else if (items.Count == 0)
             {
                 var dueIn = Held?.DueAt - Now;
-                await using var due = dueIn is null ? null : new Timer(_ => Wake(), null, dueIn > RetryAfter ? dueIn.Value : RetryAfter, Timeout.InfiniteTimeSpan);
+                await using var due = dueIn is null
+                    ? null
+                    : new Timer(
+                        _ => Wake(),
+                        null,
+                        dueIn > RetryAfter ? dueIn.Value : RetryAfter,
+                        Timeout.InfiniteTimeSpan
+                    );
                 await _wakeUps.Reader.ReadAsync(stop).ConfigureAwait(false);
             }
         }
 
-        if (_end is { } reason) yield return StreamEvent.Mark(StreamEvent.Left, Held?.From - 1 ?? After, _at, reason);
+        if (_end is { } reason)
+            yield return StreamEvent.Mark(StreamEvent.Left, Held?.From - 1 ?? After, _at, reason);
     }
 
     public override void RoomChanged(RoomRelay relay) => Wake();
@@ -90,5 +108,6 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         Wake();
     }
 
-    private StreamEvent EventOf(AudienceDigest digest) => new("item", digest.Seq, _at = digest.AtUnixMs, digest.Encode());
+    private StreamEvent EventOf(AudienceDigest digest) =>
+        new("item", digest.Seq, _at = digest.AtUnixMs, digest.Encode());
 }

@@ -17,13 +17,29 @@ internal sealed class RoomChanges
     private readonly CommandIds _ids = new();
 
     /// <exception cref="ApiProblem">The command was rejected.</exception>
-    public async Task<RoomReply> ExecuteAsync(UserCall call, string room, string address, RoomCommand command, string? key)
+    public async Task<RoomReply> ExecuteAsync(
+        UserCall call,
+        string room,
+        string address,
+        RoomCommand command,
+        string? key
+    )
     {
         var request = key is null
             ? new RoomRequest(room, command, _ids.Next())
-            : new RoomRequest(room, command with { MarkAsSent = FingerprintOf(command), HasKey = true }, IdOf(call.Caller.User, key), After: 0);
+            : new RoomRequest(
+                room,
+                command with
+                {
+                    MarkAsSent = FingerprintOf(command),
+                    HasKey = true,
+                },
+                IdOf(call.Caller.User, key),
+                After: 0
+            );
         var reply = await call.AskAsync(request).ConfigureAwait(false);
-        if (key is null) _ids.Answered(request.Id);
+        if (key is null)
+            _ids.Answered(request.Id);
         return reply.Refusal == RoomRefusal.None ? reply : throw new ApiProblem(Rejections.Of(reply, address));
     }
 
@@ -31,11 +47,14 @@ internal sealed class RoomChanges
     private static uint FingerprintOf(RoomCommand command)
     {
         var codec = RoomCodecs.All.Of(command);
-        return BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData([(byte)codec.Kind, .. codec.Write(command).ToByteArray()])) | 1;
+        return BinaryPrimitives.ReadUInt32BigEndian(
+                SHA256.HashData([(byte)codec.Kind, .. codec.Write(command).ToByteArray()])
+            ) | 1;
     }
 
     /// <summary>Each user has keys of their own. The HTTP header's standard puts the key in quotes, and most clients do not.</summary>
-    private static CommandId IdOf(string user, string sent) => sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key
-        ? CommandIds.Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")))
-        : throw ApiProblem.Invalid($"An idempotency key has 1 to {KeyCharactersMax} characters.");
+    private static CommandId IdOf(string user, string sent) =>
+        sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key
+            ? CommandIds.Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")))
+            : throw ApiProblem.Invalid($"An idempotency key has 1 to {KeyCharactersMax} characters.");
 }

@@ -13,17 +13,23 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     public static async Task ServeAsync(ApiCall call)
     {
         var (gateway, room) = (call.Gateway, await call.RoomAsync().ConfigureAwait(false));
-        if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
+        if (!gateway.TryEnter())
+            throw ApiProblem.Later("Full", gateway.Full);
         try
         {
             var subscriber = new Subscriber(gateway.Subscriptions, call.Caller) { OnlyWatches = true };
-            await gateway.Streams.RunAsync(
-                new OpenStream(call.Credentials, subscriber),
-                stop => new RoomEventStream(call, subscriber, room, stop).RunAsync(),
-                call.Context.RequestAborted).ConfigureAwait(false);
+            await gateway
+                .Streams.RunAsync(
+                    new OpenStream(call.Credentials, subscriber),
+                    stop => new RoomEventStream(call, subscriber, room, stop).RunAsync(),
+                    call.Context.RequestAborted
+                )
+                .ConfigureAwait(false);
         }
         catch (Exception cause)
-            when (cause is OperationCanceledException or IOException or HostException or InvalidDataException && call.Context.Response.HasStarted)
+            when (cause is OperationCanceledException or IOException or HostException or InvalidDataException
+                && call.Context.Response.HasStarted
+            )
         {
             // The client continues after its last event, here or on another node.
         }
@@ -36,7 +42,8 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     private async Task RunAsync()
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        await using var events = EventSubscription.StreamAsync(call.Gateway, subscriber, room, PositionOf(call), ending.Token)
+        await using var events = EventSubscription
+            .StreamAsync(call.Gateway, subscriber, room, PositionOf(call), ending.Token)
             .GetAsyncEnumerator(ending.Token);
         // The first step checks the access, so a rejection still gets its status code.
         var next = Task.FromResult(await events.MoveNextAsync().ConfigureAwait(false));
@@ -50,7 +57,10 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
             for (; await PingUntilAsync(next).ConfigureAwait(false); next = events.MoveNextAsync().AsTask())
             {
                 var sent = events.Current;
-                await SendAsync($"event: {sent.Name}\nid: {sent.Cursor}\ndata: {Encoding.UTF8.GetString(sent.Json)}\n\n").ConfigureAwait(false);
+                await SendAsync(
+                        $"event: {sent.Name}\nid: {sent.Cursor}\ndata: {Encoding.UTF8.GetString(sent.Json)}\n\n"
+                    )
+                    .ConfigureAwait(false);
             }
         }
         finally
@@ -63,16 +73,20 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
     }
 
     /// <summary>A browser that reconnects repeats the URL, so its header comes before the query.</summary>
-    private static StreamPosition PositionOf(ApiCall call) => call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
-        ? StreamEvent.Parse("Last-Event-ID", id)
-        : new StreamPosition(call.Input.Number("after") ?? StreamPosition.Now);
+    private static StreamPosition PositionOf(ApiCall call) =>
+        call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
+            ? StreamEvent.Parse("Last-Event-ID", id)
+            : new StreamPosition(call.Input.Number("after") ?? StreamPosition.Now);
 
     private async Task<bool> PingUntilAsync(Task<bool> next)
     {
         while (true)
         {
-            await ((Task)next.WaitAsync(GatewayLimits.PingEvery)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (next.IsCompleted) return await next.ConfigureAwait(false);
+            await ((Task)next.WaitAsync(GatewayLimits.PingEvery)).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing
+            );
+            if (next.IsCompleted)
+                return await next.ConfigureAwait(false);
             await SendAsync(": ping\n\n").ConfigureAwait(false);
         }
     }

@@ -13,17 +13,25 @@ internal sealed record StreamEvent(string Name, long Seq, long At, byte[] Json)
 
     public string Cursor => $"{Seq}-{At}";
 
-    public static StreamEvent Mark(string name, long seq, long at, Rejection? reason = null) => new(name, seq, at, ServerFrames.Write(w =>
-    {
-        w.WriteNumber("after", seq);
-        if (reason is null) return;
-        w.WriteString("code", reason.Code);
-        w.WriteString("message", reason.Message);
-    }));
+    public static StreamEvent Mark(string name, long seq, long at, Rejection? reason = null) =>
+        new(
+            name,
+            seq,
+            at,
+            ServerFrames.Write(w =>
+            {
+                w.WriteNumber("after", seq);
+                if (reason is null)
+                    return;
+                w.WriteString("code", reason.Code);
+                w.WriteString("message", reason.Message);
+            })
+        );
 
     /// <param name="name">What the caller calls the cursor.</param>
     /// <param name="cursor">A value of <see cref="Cursor"/>, or only its sequence number.</param>
-    public static StreamPosition Parse(string name, string cursor) => cursor.Split('-', 2) is [var seq, var at]
-        ? new(ApiInput.NumberOf(name, seq), ApiInput.NumberOf(name, at))
-        : new(ApiInput.NumberOf(name, cursor));
+    public static StreamPosition Parse(string name, string cursor) =>
+        cursor.Split('-', 2) is [var seq, var at]
+            ? new(ApiInput.NumberOf(name, seq), ApiInput.NumberOf(name, at))
+            : new(ApiInput.NumberOf(name, cursor));
 }

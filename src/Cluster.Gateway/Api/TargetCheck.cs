@@ -23,7 +23,9 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
         var shared = description.GetProperty("components").GetProperty("parameters");
         JsonElement[] listed = operation.TryGetProperty("parameters", out var list) ? [.. list.EnumerateArray()] : [];
         var names = listed
-            .Select(one => one.TryGetProperty("$ref", out var link) ? shared.GetProperty(link.GetString()!.Split('/')[^1]) : one)
+            .Select(one =>
+                one.TryGetProperty("$ref", out var link) ? shared.GetProperty(link.GetString()!.Split('/')[^1]) : one
+            )
             .Where(one => one.GetProperty("in").ValueEquals("query"))
             .Select(one => one.GetProperty("name").GetString()!);
         return new([.. names], pattern.Contains("{kind}", StringComparison.Ordinal));
@@ -33,29 +35,44 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
     public void Check(HttpRequest request)
     {
         if (DotSegmentOf(request.HttpContext.Features.Get<IHttpRequestFeature>()?.RawTarget ?? "") is { } dots)
-            throw ApiProblem.Invalid($"The path has the segment '{dots}', which web servers remove, so it cannot name anything.");
-        if (parameters.Length == 0) return;
+            throw ApiProblem.Invalid(
+                $"The path has the segment '{dots}', which web servers remove, so it cannot name anything."
+            );
+        if (parameters.Length == 0)
+            return;
         foreach (var (name, values) in request.Query)
         {
-            if (WhyNot(name.ToLowerInvariant(), values.ToString(), request.Query) is { } why) throw ApiProblem.Invalid(why);
+            if (WhyNot(name.ToLowerInvariant(), values.ToString(), request.Query) is { } why)
+                throw ApiProblem.Invalid(why);
         }
     }
 
     /// <summary>The request was routed without it, and may have reached another route.</summary>
     private static string? DotSegmentOf(string target) =>
-        target.Split('?')[0].Split('/').Select(Uri.UnescapeDataString).FirstOrDefault(segment => segment is "." or "..");
+        target
+            .Split('?')[0]
+            .Split('/')
+            .Select(Uri.UnescapeDataString)
+            .FirstOrDefault(segment => segment is "." or "..");
 
     private string? WhyNot(string name, string value, IQueryCollection query)
     {
-        if (parameters.Contains(name, StringComparer.OrdinalIgnoreCase) || !Mistakes.IsSet(value)) return null;
-        if (Array.Find(parameters, known => !query.ContainsKey(known) && Mistakes.IsMisspelling(name, known)) is { } meant)
+        if (parameters.Contains(name, StringComparer.OrdinalIgnoreCase) || !Mistakes.IsSet(value))
+            return null;
+        if (
+            Array.Find(parameters, known => !query.ContainsKey(known) && Mistakes.IsMisspelling(name, known)) is
+            { } meant
+        )
             return $"There is no parameter {Mistakes.Quoted(name)}; it is called {meant}.";
         var isPaged = parameters.Contains("cursor");
-        if (!isPaged && !parameters.Contains("after")) return null;
+        if (!isPaged && !parameters.Contains("after"))
+            return null;
         if (Mistakes.IsPosition(name, value))
             return $"This route would ignore {name}; continue with {(isPaged ? "the page's next as cursor" : "after or Last-Event-ID")}.";
-        return s_filters.Contains(name) ? $"This route would ignore {name}, and answer with more or other entries than were asked for."
-            : !hasRoom && FieldCheck.Addresses.Contains(name) ? $"This route would ignore {name}; a room is named in the path."
+        return s_filters.Contains(name)
+                ? $"This route would ignore {name}, and answer with more or other entries than were asked for."
+            : !hasRoom && FieldCheck.Addresses.Contains(name)
+                ? $"This route would ignore {name}; a room is named in the path."
             : null;
     }
 }

@@ -23,14 +23,25 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
     {
         var request = context.Request;
         var origin = request.Headers.Origin.ToString();
-        var isForeign = origin.Length > 0
-            ? !gateway.MayConnectFrom(origin, request.Host.Value ?? "")
-            : request.Headers["Sec-Fetch-Site"] is ["cross-site" or "same-site"];
-        if (isForeign) throw new ApiProblem("ForeignOrigin", "Pages of another origin may not call this API, unless it is in Cluster:Origins.");
-        if (!gateway.TakesClients) throw ApiProblem.Later("Unavailable", $"Node {gateway.NodeName} cannot serve now; ask again, or another node.");
+        var isForeign =
+            origin.Length > 0
+                ? !gateway.MayConnectFrom(origin, request.Host.Value ?? "")
+                : request.Headers["Sec-Fetch-Site"] is ["cross-site" or "same-site"];
+        if (isForeign)
+            throw new ApiProblem(
+                "ForeignOrigin",
+                "Pages of another origin may not call this API, unless it is in Cluster:Origins."
+            );
+        if (!gateway.TakesClients)
+            throw ApiProblem.Later(
+                "Unavailable",
+                $"Node {gateway.NodeName} cannot serve now; ask again, or another node."
+            );
         var credentials = Credentials.Of(context, gateway.Options);
-        if (credentials.User is null) throw new ApiProblem("NoUser", credentials.Fault);
-        if (credentials.ExpiresAt <= gateway.UtcNow) throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
+        if (credentials.User is null)
+            throw new ApiProblem("NoUser", credentials.Fault);
+        if (credentials.ExpiresAt <= gateway.UtcNow)
+            throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
         await gateway.DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
         return credentials;
     }
@@ -38,12 +49,15 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
     /// <summary>The command with the ids of the users that it names, and the key of its room.</summary>
     public async Task<(ClientFrame.Command Command, string? Room)> ResolveAsync(ClientFrame.Command command)
     {
-        if (command.Room is not null && _names.KeyOf(command.Room) is null) throw new ApiProblem(CommandBindings.BadRoomName);
+        if (command.Room is not null && _names.KeyOf(command.Room) is null)
+            throw new ApiProblem(CommandBindings.BadRoomName);
         var resolved = ValueOf(await _names.ResolveAsync(Caller, command).ConfigureAwait(false));
         return (resolved, resolved.Room is null ? null : _names.KeyOf(resolved.Room));
     }
 
-    public async Task<T> AskAsync<T>(Request<T> request) => ValueOf(await Gateway.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false));
+    public async Task<T> AskAsync<T>(Request<T> request) =>
+        ValueOf(await Gateway.Dispatcher.DispatchAsync(Caller, request).ConfigureAwait(false));
 
-    public static T ValueOf<T>(Result<T> result) => result.Rejection is { } rejection ? throw new ApiProblem(rejection) : result.Value;
+    public static T ValueOf<T>(Result<T> result) =>
+        result.Rejection is { } rejection ? throw new ApiProblem(rejection) : result.Value;
 }

@@ -19,7 +19,10 @@ public static class ClusterApiEndpoint
     /// <param name="prefix">The path below which all routes lie. Map nothing else below it.</param>
     /// <returns>The group of all routes, for <c>RequireAuthorization</c> or <c>RequireCors</c>.</returns>
     /// <exception cref="InvalidOperationException"><c>AddClusterGateway</c> was not called.</exception>
-    public static IEndpointConventionBuilder MapClusterApi(this IEndpointRouteBuilder endpoints, string prefix = "/api/chat")
+    public static IEndpointConventionBuilder MapClusterApi(
+        this IEndpointRouteBuilder endpoints,
+        string prefix = "/api/chat"
+    )
     {
         var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var group = endpoints.MapGroup(prefix);
@@ -45,54 +48,74 @@ public static class ClusterApiEndpoint
     /// Opens the API's description in OpenAPI 3.1, as JSON. Its paths are relative to the prefix. ASP.NET Core does not describe these
     /// routes in the application's own document; a document transformer can add them from here.
     /// </summary>
-    public static Stream OpenDescription() => typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;
+    public static Stream OpenDescription() =>
+        typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;
 
     internal static (string Method, string Pattern, Func<ApiCall, Task> Handle)[] Routes(ApiCommands commands) =>
-    [
-        ("GET", "/rooms", ApiQueries.OwnRoomsAsync),
-        ("GET", "/all-rooms", ApiQueries.AllRoomsAsync),
-        ("GET", "/search", ApiQueries.SearchAsync),
-        ("GET", "/mentions", ApiQueries.MentionsAsync),
-        ("GET", "/directory", ApiQueries.DirectoryAsync),
-        ("GET", "/blocked", ApiQueries.BlockedAsync),
-        ("GET", "/users", ApiQueries.UsersAsync),
-        ("GET", "/presence", ApiQueries.PresenceAsync),
-        ("PUT", "/presence", commands.Of("status")),
-        ("POST", Room, commands.Of("create")),
-        ("GET", Room, ApiQueries.RoomAsync),
-        ("PUT", $"{Room}/data", commands.Of("setData")),
-        ("POST", $"{Room}/actions", commands.Of("do")),
-        ("GET", $"{Room}/members", call => ApiQueries.MembersAsync(call, invited: false)),
-        ("GET", $"{Room}/invitations", call => ApiQueries.MembersAsync(call, invited: true)),
-        ("PUT", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = RoomFields.None })),
-        ("DELETE", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = new() { IsOff = true } })),
-        ("PUT", $"{Room}/start", commands.Of("reschedule")),
-        ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
-        ("PUT", $"{Room}/members/me", commands.Of("join")),
-        ("DELETE", $"{Room}/members/me", commands.Of("leave")),
-        ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
-        ("POST", $"{Room}/messages", commands.Of("say")),
-        ("PATCH", $"{Room}/messages/{{seq}}", commands.Of("edit", WithSeq)),
-        ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
-        ("POST", $"{Room}/messages/{{seq}}/pieces", commands.Of("append", WithSeq)),
-        ("POST", $"{Room}/messages/{{seq}}/stop", commands.Of("stopMessage", WithSeq)),
-        ("PUT", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))),
-        ("DELETE", $"{Room}/messages/{{seq}}/reactions/{{emoji}}", commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))),
-        ("POST", $"{Room}/files", ApiFiles.UploadAsync),
-        ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
-        ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
-        ("PUT", $"{Room}/pins/{{seq}}", commands.Of("pinMessage", WithSeq)),
-        ("DELETE", $"{Room}/pins/{{seq}}", commands.Of("unpinMessage", WithSeq)),
-        ("PUT", $"{Room}/read", commands.Of("read")),
-        ("GET", $"{Room}/search", ApiQueries.SearchAsync),
-        ("GET", $"{Room}/events", RoomEventStream.ServeAsync),
-    ];
+        [
+            ("GET", "/rooms", ApiQueries.OwnRoomsAsync),
+            ("GET", "/all-rooms", ApiQueries.AllRoomsAsync),
+            ("GET", "/search", ApiQueries.SearchAsync),
+            ("GET", "/mentions", ApiQueries.MentionsAsync),
+            ("GET", "/directory", ApiQueries.DirectoryAsync),
+            ("GET", "/blocked", ApiQueries.BlockedAsync),
+            ("GET", "/users", ApiQueries.UsersAsync),
+            ("GET", "/presence", ApiQueries.PresenceAsync),
+            ("PUT", "/presence", commands.Of("status")),
+            ("POST", Room, commands.Of("create")),
+            ("GET", Room, ApiQueries.RoomAsync),
+            ("PUT", $"{Room}/data", commands.Of("setData")),
+            ("POST", $"{Room}/actions", commands.Of("do")),
+            ("GET", $"{Room}/members", call => ApiQueries.MembersAsync(call, invited: false)),
+            ("GET", $"{Room}/invitations", call => ApiQueries.MembersAsync(call, invited: true)),
+            ("PUT", $"{Room}/block", commands.Of("block", (_, command) => command with { Fields = RoomFields.None })),
+            (
+                "DELETE",
+                $"{Room}/block",
+                commands.Of("block", (_, command) => command with { Fields = new() { IsOff = true } })
+            ),
+            ("PUT", $"{Room}/start", commands.Of("reschedule")),
+            ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
+            ("PUT", $"{Room}/members/me", commands.Of("join")),
+            ("DELETE", $"{Room}/members/me", commands.Of("leave")),
+            ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
+            ("POST", $"{Room}/messages", commands.Of("say")),
+            ("PATCH", $"{Room}/messages/{{seq}}", commands.Of("edit", WithSeq)),
+            ("DELETE", $"{Room}/messages/{{seq}}", commands.Of("delete", WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/pieces", commands.Of("append", WithSeq)),
+            ("POST", $"{Room}/messages/{{seq}}/stop", commands.Of("stopMessage", WithSeq)),
+            (
+                "PUT",
+                $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
+                commands.Of("react", (input, command) => WithEmoji(input, command, isOff: false))
+            ),
+            (
+                "DELETE",
+                $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
+                commands.Of("react", (input, command) => WithEmoji(input, command, isOff: true))
+            ),
+            ("POST", $"{Room}/files", ApiFiles.UploadAsync),
+            ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
+            ("GET", $"{Room}/pins", ApiQueries.PinsAsync),
+            ("PUT", $"{Room}/pins/{{seq}}", commands.Of("pinMessage", WithSeq)),
+            ("DELETE", $"{Room}/pins/{{seq}}", commands.Of("unpinMessage", WithSeq)),
+            ("PUT", $"{Room}/read", commands.Of("read")),
+            ("GET", $"{Room}/search", ApiQueries.SearchAsync),
+            ("GET", $"{Room}/events", RoomEventStream.ServeAsync),
+        ];
 
     private static ClientFrame.Command WithSeq(ApiInput input, ClientFrame.Command command) =>
-        command with { Fields = command.Fields with { Seq = input.Seq } };
+        command with
+        {
+            Fields = command.Fields with { Seq = input.Seq },
+        };
 
     private static ClientFrame.Command WithEmoji(ApiInput input, ClientFrame.Command command, bool isOff) =>
-        command with { Text = input.Segment("emoji"), Fields = command.Fields with { Seq = input.Seq, IsOff = isOff } };
+        command with
+        {
+            Text = input.Segment("emoji"),
+            Fields = command.Fields with { Seq = input.Seq, IsOff = isOff },
+        };
 
     private static async Task DescribeAsync(HttpContext context)
     {

@@ -23,13 +23,22 @@ public static class ClusterCentreEndpoint
     {
         ArgumentException.ThrowIfNullOrEmpty(policy);
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterCentre));
-        var (clusterOf, nodeOf) = (ClusterEndpoints.LaterOf<IOperator>(endpoints), ClusterEndpoints.LaterOf<IGatewayNode>(endpoints));
+        var (clusterOf, nodeOf) = (
+            ClusterEndpoints.LaterOf<IOperator>(endpoints),
+            ClusterEndpoints.LaterOf<IGatewayNode>(endpoints)
+        );
         var door = new CentreDoor(policy, () => new ToolToken(nodeOf().Secrets), clusterOf);
-        var feed = new CentreFeed(clusterOf, endpoints.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
+        var feed = new CentreFeed(
+            clusterOf,
+            endpoints.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
+        );
         var routes = endpoints.MapGroup("/cluster").AllowAnonymous(); // The door asks: the tool has no sign-in of the application's.
         routes.MapGet("", door.Guard((context, _) => CentreFiles.SendPageAsync(context)));
-        foreach (var file in CentreFiles.Parts) routes.MapGet(file, context => CentreFiles.SendAsync(context, file));
-        routes.MapGet("api/id", context => CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = clusterOf().ClusterId }));
+        foreach (var file in CentreFiles.Parts)
+            routes.MapGet(file, context => CentreFiles.SendAsync(context, file));
+        routes.MapGet("api/id", context =>
+            CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = clusterOf().ClusterId })
+        );
         routes.MapGet("api/live", door.Guard((context, _) => feed.SendAsync(context)));
         routes.MapGet("api/links", door.Guard((context, _) => CentreCalls.LinksAsync(context)));
         routes.MapGet("api/export", door.Guard(CentreCalls.ExportAsync));

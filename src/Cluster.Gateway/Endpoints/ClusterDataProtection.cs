@@ -23,13 +23,22 @@ public static class ClusterDataProtection
     {
         ArgumentNullException.ThrowIfNull(builder);
         builder.Services.AddClusterServices();
-        builder.Services.AddOptions<KeyManagementOptions>().Configure<IServiceProvider>((keys, services) => RepositoryOf(services).UseIn(keys));
-        builder.Services.AddOptions<DataProtectionOptions>().PostConfigure<IHostEnvironment>((options, host) =>
-        {
-            // By default each folder that a server is started in has sign-ins of its own.
-            if (options.ApplicationDiscriminator is not { } name || name.TrimEnd('/', '\\') == host.ContentRootPath.TrimEnd('/', '\\'))
-                options.ApplicationDiscriminator = host.ApplicationName;
-        });
+        builder
+            .Services.AddOptions<KeyManagementOptions>()
+            .Configure<IServiceProvider>((keys, services) => RepositoryOf(services).UseIn(keys));
+        builder
+            .Services.AddOptions<DataProtectionOptions>()
+            .PostConfigure<IHostEnvironment>(
+                (options, host) =>
+                {
+                    // By default each folder that a server is started in has sign-ins of its own.
+                    if (
+                        options.ApplicationDiscriminator is not { } name
+                        || name.TrimEnd('/', '\\') == host.ContentRootPath.TrimEnd('/', '\\')
+                    )
+                        options.ApplicationDiscriminator = host.ApplicationName;
+                }
+            );
         SharedKeyRing.AddTo(builder.Services);
         return builder;
     }
@@ -37,11 +46,16 @@ public static class ClusterDataProtection
     private static KeyRepository RepositoryOf(IServiceProvider services)
     {
         var box = new Lazy<SecretBox>(
-            () => services.GetRequiredService<IGatewayNode>().Secrets is { IsEmpty: false } secrets
-                ? new SecretBox(string.Join(',', secrets), "actorcluster data protection v1")
-                : throw new IOException(Node().NotStarted ?? "The node has not read its database yet."),
-            LazyThreadSafetyMode.PublicationOnly);
-        return new KeyRepository(() => Node().Store, AdminFeature.KeyTable, box) { NotStarted = () => Node().NotStarted };
+            () =>
+                services.GetRequiredService<IGatewayNode>().Secrets is { IsEmpty: false } secrets
+                    ? new SecretBox(string.Join(',', secrets), "actorcluster data protection v1")
+                    : throw new IOException(Node().NotStarted ?? "The node has not read its database yet."),
+            LazyThreadSafetyMode.PublicationOnly
+        );
+        return new KeyRepository(() => Node().Store, AdminFeature.KeyTable, box)
+        {
+            NotStarted = () => Node().NotStarted,
+        };
 
         NodeState Node() => services.GetRequiredService<NodeState>();
     }

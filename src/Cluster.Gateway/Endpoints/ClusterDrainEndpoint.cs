@@ -31,24 +31,51 @@ public static class ClusterDrainEndpoint
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterDrain));
         var drainsOf = ClusterEndpoints.LaterOf<IDrains>(endpoints);
-        OperatorRoute.For(endpoints.MapPost("/cluster/nodes/{name}/drain", (HttpContext context, string name) => DrainAsync(drainsOf(), name, context)), policy);
-        OperatorRoute.For(endpoints.MapDelete("/cluster/nodes/{name}/drain", (HttpContext context, string name) => AnswerAsync(context, $"undrain {name}", () => drainsOf().TakeBackAsync(name))), policy);
+        OperatorRoute.For(
+            endpoints.MapPost("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
+                DrainAsync(drainsOf(), name, context)
+            ),
+            policy
+        );
+        OperatorRoute.For(
+            endpoints.MapDelete("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
+                AnswerAsync(context, $"undrain {name}", () => drainsOf().TakeBackAsync(name))
+            ),
+            policy
+        );
     }
 
     private static async Task<IResult> DrainAsync(IDrains drains, string name, HttpContext context)
     {
-        if (!context.Request.HasJsonContentType()) return Refuse(StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.");
-        if (await OperatorRoute.ReadAsync(context, OperatorJson.Default.DrainOrder).ConfigureAwait(false) is not { Within: >= 0 and <= SecondsMax } order)
-            return Refuse(StatusCodes.Status400BadRequest, $"Send {{}}, or {{\"within\":SECONDS}} with {SecondsMax} at most, to spread the moves over that time.");
+        if (!context.Request.HasJsonContentType())
+            return Refuse(StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.");
+        if (
+            await OperatorRoute.ReadAsync(context, OperatorJson.Default.DrainOrder).ConfigureAwait(false)
+            is not { Within: >= 0 and <= SecondsMax } order
+        )
+            return Refuse(
+                StatusCodes.Status400BadRequest,
+                $"Send {{}}, or {{\"within\":SECONDS}} with {SecondsMax} at most, to spread the moves over that time."
+            );
         var within = TimeSpan.FromSeconds(order.Within);
-        return await AnswerAsync(context, $"drain {name} within {within}", () => drains.DrainAsync(name, within, CancellationToken.None)).ConfigureAwait(false);
+        return await AnswerAsync(context, $"drain {name} within {within}", () =>
+                drains.DrainAsync(name, within, CancellationToken.None)
+            )
+            .ConfigureAwait(false);
     }
 
     private static async Task<IResult> AnswerAsync(HttpContext context, string what, Func<Task<DrainAnswer>> order)
     {
-        var answer = await OperatorRoute.AuditedAsync(context, what, order, a => new(a.Done, a.Reason), why => new(false, why)).ConfigureAwait(false);
-        return Results.Json(answer, OperatorJson.Default.DrainAnswer, statusCode: answer.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict);
+        var answer = await OperatorRoute
+            .AuditedAsync(context, what, order, a => new(a.Done, a.Reason), why => new(false, why))
+            .ConfigureAwait(false);
+        return Results.Json(
+            answer,
+            OperatorJson.Default.DrainAnswer,
+            statusCode: answer.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict
+        );
     }
 
-    private static IResult Refuse(int status, string reason) => Results.Json(new DrainAnswer(false, reason), OperatorJson.Default.DrainAnswer, statusCode: status);
+    private static IResult Refuse(int status, string reason) =>
+        Results.Json(new DrainAnswer(false, reason), OperatorJson.Default.DrainAnswer, statusCode: status);
 }

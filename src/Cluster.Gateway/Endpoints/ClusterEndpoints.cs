@@ -24,14 +24,18 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddSingleton<ApiLimits>();
         services.TryAddSingleton<HubCommands>();
-        services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigureOptions<HubOptions<RoomHub>>, RoomHubOptions>());
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IConfigureOptions<HubOptions<RoomHub>>, RoomHubOptions>()
+        );
         services.TryAddSingleton<IChatFront>(provider => provider.GetRequiredService<ClusterGateway>());
         return services;
     }
 
     /// <summary>Adds the gateway's services, and says which claims are the user's id and display name.</summary>
-    public static IServiceCollection AddClusterGateway(this IServiceCollection services, Action<ClusterGatewayOptions> configure) =>
-        services.AddClusterGateway().Configure(configure);
+    public static IServiceCollection AddClusterGateway(
+        this IServiceCollection services,
+        Action<ClusterGatewayOptions> configure
+    ) => services.AddClusterGateway().Configure(configure);
 
     /// <summary>
     /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files and guests. The user is
@@ -48,15 +52,27 @@ public static class ClusterEndpoints
         var gatewayOf = LaterOf<ClusterGateway>(endpoints);
         // Their addresses say who may use them: what an application asks of its users would keep out pages that another node served.
         string[] methods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Post, HttpMethods.Options];
-        endpoints.MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
-            gatewayOf().Files is { } files ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!) : RefuseAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")).AllowAnonymous();
+        endpoints
+            .MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
+                gatewayOf().Files is { } files
+                    ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!)
+                    : RefuseAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")
+            )
+            .AllowAnonymous();
         MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1); // A route of the application's own comes first.
         return MapSocket(pattern, isForGuests: false).WithMetadata(HandshakeFilter.Marker);
 
         // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
-        IEndpointConventionBuilder MapSocket(string path, bool isForGuests) => endpoints.MapMethods(
-            path, [HttpMethods.Get, HttpMethods.Connect],
-            endpoints.CreateApplicationBuilder().UseWebSockets().Use(_ => context => AcceptAsync(gatewayOf(), context, isForGuests)).Build());
+        IEndpointConventionBuilder MapSocket(string path, bool isForGuests) =>
+            endpoints.MapMethods(
+                path,
+                [HttpMethods.Get, HttpMethods.Connect],
+                endpoints
+                    .CreateApplicationBuilder()
+                    .UseWebSockets()
+                    .Use(_ => context => AcceptAsync(gatewayOf(), context, isForGuests))
+                    .Build()
+            );
     }
 
     /// <summary>
@@ -71,17 +87,30 @@ public static class ClusterEndpoints
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
         var routes = endpoints.MapGroup("").ExcludeFromDescription();
-        routes.MapGet("/health/live", () => Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport));
+        routes.MapGet("/health/live", () =>
+            Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport)
+        );
         routes.MapGet("/health/ready", () =>
         {
             var (isReady, reason) = nodeOf().Readiness;
             var status = isReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
-        routes.MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
-            (nodeOf().Readiness is (false, var reason) ? reason : nodeOf().IsDraining ? "the node drains" : nodeOf().IsBackEnd ? "the node is a back end" : null) is { } why
-                ? Results.Json(new HealthReport(503, why), StatusJson.Default.HealthReport, statusCode: StatusCodes.Status503ServiceUnavailable)
-                : Results.Text("""{"status":200}""", "application/json")).WithOrder(1);
+        routes
+            .MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () => (
+                    nodeOf().Readiness is (false, var reason) ? reason
+                    : nodeOf().IsDraining ? "the node drains"
+                    : nodeOf().IsBackEnd ? "the node is a back end"
+                    : null
+                )
+                    is { } why
+                    ? Results.Json(
+                        new HealthReport(503, why),
+                        StatusJson.Default.HealthReport,
+                        statusCode: StatusCodes.Status503ServiceUnavailable
+                    )
+                    : Results.Text("""{"status":200}""", "application/json"))
+            .WithOrder(1);
     }
 
     /// <summary>
@@ -91,7 +120,9 @@ public static class ClusterEndpoints
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
         var nodeOf = LaterOf<IGatewayNode>(endpoints);
-        return endpoints.MapGet("/cluster/status", () => Results.Json(nodeOf().Status(), StatusJson.Default.ClusterStatus)).ExcludeFromDescription();
+        return endpoints
+            .MapGet("/cluster/status", () => Results.Json(nodeOf().Status(), StatusJson.Default.ClusterStatus))
+            .ExcludeFromDescription();
     }
 
     /// <summary>A service that is made when the first request needs it: routes are mapped before the node starts.</summary>
@@ -100,7 +131,9 @@ public static class ClusterEndpoints
     {
         var services = endpoints.ServiceProvider;
         if (services.GetService<IServiceProviderIsService>()?.IsService(typeof(T)) == false)
-            throw new InvalidOperationException("These routes need the gateway's services: call services.AddClusterGateway() before the application is built.");
+            throw new InvalidOperationException(
+                "These routes need the gateway's services: call services.AddClusterGateway() before the application is built."
+            );
         return services.GetRequiredService<T>;
     }
 
@@ -108,13 +141,19 @@ public static class ClusterEndpoints
     {
         var origin = context.Request.Headers.Origin.ToString();
         if (!context.WebSockets.IsWebSocketRequest)
-            return RefuseAsync(context, StatusCodes.Status400BadRequest, "This is a WebSocket endpoint; see docs/client-protocol.md.");
+            return RefuseAsync(
+                context,
+                StatusCodes.Status400BadRequest,
+                "This is a WebSocket endpoint; see docs/client-protocol.md."
+            );
         if (!gateway.MayConnectFrom(origin, context.Request.Host.Value ?? ""))
         {
-            var foreign = $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.";
+            var foreign =
+                $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.";
             return HandshakeFilter.SayByeAsync(context, "ForeignOrigin", foreign);
         }
-        if (gateway.TryEnter()) return ServeAsync(gateway, context, isForGuests);
+        if (gateway.TryEnter())
+            return ServeAsync(gateway, context, isForGuests);
         return origin.Length > 0
             ? HandshakeFilter.SayByeAsync(context, "Full", gateway.Full)
             : RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
@@ -124,12 +163,16 @@ public static class ClusterEndpoints
     {
         try
         {
-            using var socket = await context.WebSockets.AcceptWebSocketAsync(new WebSocketAcceptContext
-            {
-                SubProtocol = HandshakeFilter.ProtocolOf(context),
-                KeepAliveInterval = GatewayLimits.PingEvery,
-                KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
-            }).ConfigureAwait(false);
+            using var socket = await context
+                .WebSockets.AcceptWebSocketAsync(
+                    new WebSocketAcceptContext
+                    {
+                        SubProtocol = HandshakeFilter.ProtocolOf(context),
+                        KeepAliveInterval = GatewayLimits.PingEvery,
+                        KeepAliveTimeout = GatewayLimits.SilenceAfterPing,
+                    }
+                )
+                .ConfigureAwait(false);
             Activity.Current = null; // Else all that is said in days would be one trace.
             var credentials = isForGuests
                 ? Guests.CredentialsOf(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)

@@ -19,7 +19,10 @@ public static class ClusterHubEndpoint
     /// <returns>The hub's routes, for <c>RequireAuthorization</c> or <c>RequireCors</c>.</returns>
     /// <exception cref="InvalidOperationException"><c>AddClusterGateway</c> or <c>AddSignalR</c> was not called.</exception>
     public static IEndpointConventionBuilder MapClusterHub(
-        this IEndpointRouteBuilder endpoints, string pattern = "/hubs/rooms", Action<HttpConnectionDispatcherOptions>? configure = null)
+        this IEndpointRouteBuilder endpoints,
+        string pattern = "/hubs/rooms",
+        Action<HttpConnectionDispatcherOptions>? configure = null
+    )
     {
         var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var hub = endpoints.MapHub<RoomHub>(pattern, options =>
@@ -30,7 +33,8 @@ public static class ClusterHubEndpoint
         hub.Add(endpoint =>
         {
             var serve = endpoint.RequestDelegate!;
-            endpoint.RequestDelegate = context => context.Request.Query.ContainsKey("id") ? serve(context) : AdmitAsync(context, gatewayOf(), serve);
+            endpoint.RequestDelegate = context =>
+                context.Request.Query.ContainsKey("id") ? serve(context) : AdmitAsync(context, gatewayOf(), serve);
         });
         return hub;
     }
@@ -47,7 +51,8 @@ public static class ClusterHubEndpoint
         try
         {
             await UserCall.AdmitAsync(context, gateway).ConfigureAwait(false);
-            if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
+            if (!gateway.TryEnter())
+                throw ApiProblem.Later("Full", gateway.Full);
             gateway.Leave();
         }
         catch (Exception cause) when (ApiProblem.Of(cause) is { } problem)

@@ -33,12 +33,20 @@ public static class ClusterSwitchEndpoint
     /// nothing was begun. 400: the body is not as above. 415: it is not <c>application/json</c>, which a foreign web page cannot
     /// send with its visitor's cookies. 401 and 403 are the application's own.
     /// </remarks>
-    public static IEndpointConventionBuilder MapClusterSwitch(this IEndpointRouteBuilder endpoints, string? policy = null)
+    public static IEndpointConventionBuilder MapClusterSwitch(
+        this IEndpointRouteBuilder endpoints,
+        string? policy = null
+    )
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterSwitch));
         var controllersOf = ClusterEndpoints.LaterOf<IControllers>(endpoints);
         var places = new SemaphoreSlim(AtOnceMax);
-        return OperatorRoute.For(endpoints.MapPost("/cluster/singletons/{name}/switch", context => SwitchAsync(controllersOf(), places, context)), policy);
+        return OperatorRoute.For(
+            endpoints.MapPost("/cluster/singletons/{name}/switch", context =>
+                SwitchAsync(controllersOf(), places, context)
+            ),
+            policy
+        );
     }
 
     private static async Task SwitchAsync(IControllers controllers, SemaphoreSlim places, HttpContext context)
@@ -46,34 +54,69 @@ public static class ClusterSwitchEndpoint
         var name = (string)context.Request.RouteValues["name"]!;
         if (!context.Request.HasJsonContentType())
         {
-            await RefuseAsync(context, StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.").ConfigureAwait(false);
+            await RefuseAsync(context, StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.")
+                .ConfigureAwait(false);
             return;
         }
-        if (await OperatorRoute.ReadAsync(context, OperatorJson.Default.SwitchOrder).ConfigureAwait(false) is not { To: { Length: > 0 } to, Term: { } term })
+        if (
+            await OperatorRoute.ReadAsync(context, OperatorJson.Default.SwitchOrder).ConfigureAwait(false)
+            is not { To: { Length: > 0 } to, Term: { } term }
+        )
         {
-            await RefuseAsync(context, StatusCodes.Status400BadRequest, $"Send {{\"to\":\"NODE\",\"term\":N}}, {OperatorRoute.BodyBytesMax} bytes at most: the node that is to run {name}, and its term in 'singletons' of /cluster/status.").ConfigureAwait(false);
+            await RefuseAsync(
+                    context,
+                    StatusCodes.Status400BadRequest,
+                    $"Send {{\"to\":\"NODE\",\"term\":N}}, {OperatorRoute.BodyBytesMax} bytes at most: the node that is to run {name}, and its term in 'singletons' of /cluster/status."
+                )
+                .ConfigureAwait(false);
             return;
         }
         if (controllers.Status.All(s => s.Name != name))
         {
-            await RefuseAsync(context, StatusCodes.Status404NotFound, $"This node has no singleton '{name}'; 'singletons' of /cluster/status names those that it has.").ConfigureAwait(false);
+            await RefuseAsync(
+                    context,
+                    StatusCodes.Status404NotFound,
+                    $"This node has no singleton '{name}'; 'singletons' of /cluster/status names those that it has."
+                )
+                .ConfigureAwait(false);
             return;
         }
         if (!places.Wait(0, CancellationToken.None))
         {
             context.Response.Headers.RetryAfter = RetryAfterSeconds;
-            await RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, $"{AtOnceMax} switches wait at this node already; nothing was begun. Ask again in {RetryAfterSeconds} s, or another node.").ConfigureAwait(false);
+            await RefuseAsync(
+                    context,
+                    StatusCodes.Status503ServiceUnavailable,
+                    $"{AtOnceMax} switches wait at this node already; nothing was begun. Ask again in {RetryAfterSeconds} s, or another node."
+                )
+                .ConfigureAwait(false);
             return;
         }
         SwitchResult result;
         // Not ended with the request: whoever hangs up would leave a switch under way that nobody looks at.
         Task<SwitchResult> SwitchNowAsync() => controllers.SwitchAsync(name, to, term, CancellationToken.None);
-        try { result = await OperatorRoute.AuditedAsync(context, $"switch {name} to {to}", SwitchNowAsync, r => new(r.Done, r.Reason), why => new(false, 0, why)).ConfigureAwait(false); }
-        finally { places.Release(); }
-        await AnswerAsync(context, result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, result).ConfigureAwait(false);
+        try
+        {
+            result = await OperatorRoute
+                .AuditedAsync(
+                    context,
+                    $"switch {name} to {to}",
+                    SwitchNowAsync,
+                    r => new(r.Done, r.Reason),
+                    why => new(false, 0, why)
+                )
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            places.Release();
+        }
+        await AnswerAsync(context, result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, result)
+            .ConfigureAwait(false);
     }
 
-    private static Task RefuseAsync(HttpContext context, int status, string reason) => AnswerAsync(context, status, new SwitchResult(false, 0, reason));
+    private static Task RefuseAsync(HttpContext context, int status, string reason) =>
+        AnswerAsync(context, status, new SwitchResult(false, 0, reason));
 
     private static Task AnswerAsync(HttpContext context, int status, SwitchResult result) =>
         Results.Json(result, OperatorJson.Default.SwitchResult, statusCode: status).ExecuteAsync(context);

@@ -14,17 +14,21 @@ internal sealed class HandshakeFilter : IStartupFilter
     /// <summary>The metadata of the gateway's endpoint.</summary>
     public static readonly GatewayEndpoint Marker = new();
 
-    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-    {
-        var explain = app.New().UseWebSockets().Use(_ => ExplainAsync).Build();
-        app.Use(inner => context =>
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+        app =>
         {
-            if (context.Request.Headers.SecWebSocketVersion.Count == 0) return inner(context);
-            AccessTokens.MoveToHeader(context.Request.Headers);
-            return ServeAsync(context, inner, explain);
-        });
-        next(app);
-    };
+            var explain = app.New().UseWebSockets().Use(_ => ExplainAsync).Build();
+            app.Use(inner =>
+                context =>
+                {
+                    if (context.Request.Headers.SecWebSocketVersion.Count == 0)
+                        return inner(context);
+                    AccessTokens.MoveToHeader(context.Request.Headers);
+                    return ServeAsync(context, inner, explain);
+                }
+            );
+            next(app);
+        };
 
     /// <summary>Accepts the connection only to say why it is refused.</summary>
     public static async Task SayByeAsync(HttpContext context, string code, string reason)
@@ -39,24 +43,29 @@ internal sealed class HandshakeFilter : IStartupFilter
     private static async Task ServeAsync(HttpContext context, RequestDelegate inner, RequestDelegate explain)
     {
         await inner(context).ConfigureAwait(false);
-        if (context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 }
-            && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null)
+        if (
+            context.Response is { HasStarted: false, StatusCode: 302 or 401 or 403 }
+            && context.GetEndpoint()?.Metadata.GetMetadata<GatewayEndpoint>() is not null
+        )
             await explain(context).ConfigureAwait(false);
     }
 
     private static Task ExplainAsync(HttpContext context)
     {
-        if (!context.WebSockets.IsWebSocketRequest) return Task.CompletedTask;
+        if (!context.WebSockets.IsWebSocketRequest)
+            return Task.CompletedTask;
         // Such a node may be unable to check a valid token, and a client that is told NoUser tries no other one.
         if (context.RequestServices.GetRequiredService<ClusterGateway>() is { TakesClients: false } gateway)
         {
             context.Response.Clear();
             return SayByeAsync(context, "NotServing", gateway.NotServing);
         }
-        if (context.Request.Headers.Origin.Count == 0) return Task.CompletedTask;
-        var reason = context.Response.StatusCode == StatusCodes.Status403Forbidden
-            ? "This user may not connect here."
-            : Credentials.WhyRejected(context.Request);
+        if (context.Request.Headers.Origin.Count == 0)
+            return Task.CompletedTask;
+        var reason =
+            context.Response.StatusCode == StatusCodes.Status403Forbidden
+                ? "This user may not connect here."
+                : Credentials.WhyRejected(context.Request);
         context.Response.Clear();
         return SayByeAsync(context, "NoUser", reason);
     }

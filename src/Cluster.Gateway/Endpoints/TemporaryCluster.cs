@@ -26,33 +26,46 @@ public static class TemporaryCluster
         var settings = SettingsIn(folder).ToDictionary(setting => $"{section}:{setting.Key}", setting => setting.Value);
 
         // Host settings are visible before Build(), but the application may add sources after them.
-        foreach (var (key, value) in settings) builder.UseSetting(key, value);
-        builder.ConfigureAppConfiguration((_, configuration) =>
-            configuration.AddInMemoryCollection(settings.Keys.Select(key => KeyValuePair.Create(key, builder.GetSetting(key)))));
+        foreach (var (key, value) in settings)
+            builder.UseSetting(key, value);
+        builder.ConfigureAppConfiguration(
+            (_, configuration) =>
+                configuration.AddInMemoryCollection(
+                    settings.Keys.Select(key => KeyValuePair.Create(key, builder.GetSetting(key)))
+                )
+        );
 
-        return builder.ConfigureServices(services => services
-            .AddSingleton<TestHost>()
-            .AddSingleton<IHostedService>(provider => new Cleanup(folder, provider.GetService<AkkaConfigurationBuilder>())));
+        return builder.ConfigureServices(services =>
+            services
+                .AddSingleton<TestHost>()
+                .AddSingleton<IHostedService>(provider => new Cleanup(
+                    folder,
+                    provider.GetService<AkkaConfigurationBuilder>()
+                ))
+        );
     }
 
-    private static Dictionary<string, string> SettingsIn(string folder) => new()
-    {
-        ["Data"] = folder,
-        ["Node:Link"] = "127.0.0.1:0",
-        ["Node:Bind"] = "",
-        ["Secret"] = RandomNumberGenerator.GetHexString(64),
-        ["SecretFile"] = "",
-        ["Secret_File"] = "",
-        ["Store:Sqlite"] = Path.Combine(folder, "cluster.db"),
-        ["Store:Postgres"] = "",
-        ["Store:PostgresFile"] = "",
-        ["Store:Postgres_File"] = "",
-    };
+    private static Dictionary<string, string> SettingsIn(string folder) =>
+        new()
+        {
+            ["Data"] = folder,
+            ["Node:Link"] = "127.0.0.1:0",
+            ["Node:Bind"] = "",
+            ["Secret"] = RandomNumberGenerator.GetHexString(64),
+            ["SecretFile"] = "",
+            ["Secret_File"] = "",
+            ["Store:Sqlite"] = Path.Combine(folder, "cluster.db"),
+            ["Store:Postgres"] = "",
+            ["Store:PostgresFile"] = "",
+            ["Store:Postgres_File"] = "",
+        };
 
     /// <summary>Deletes the folder once. A host may be stopped twice at the same time, and one that fails to start is only disposed.</summary>
     private sealed class Cleanup(string folder, AkkaConfigurationBuilder? akka) : HostLifecycle, IAsyncDisposable
     {
-        private readonly Lazy<Task> _deleted = new(() => DeleteAsync(folder, akka is null ? null : ClusterNode.Find(akka)));
+        private readonly Lazy<Task> _deleted = new(() =>
+            DeleteAsync(folder, akka is null ? null : ClusterNode.Find(akka))
+        );
 
         public override Task StoppedAsync(CancellationToken cancellationToken) => _deleted.Value;
 
@@ -60,7 +73,8 @@ public static class TemporaryCluster
 
         private static async Task DeleteAsync(string folder, ClusterNode? node)
         {
-            if (node is not null) await node.Stages.StopAsync().ConfigureAwait(false);
+            if (node is not null)
+                await node.Stages.StopAsync().ConfigureAwait(false);
             try
             {
                 Directory.Delete(folder, recursive: true);

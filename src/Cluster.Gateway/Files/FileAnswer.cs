@@ -11,7 +11,8 @@ namespace ActorCluster.Gateway;
 /// <param name="Retry">The same may be tried again, behind a new address.</param>
 internal sealed record FileRefusal([property: JsonIgnore] int Status, string Code, string Message, bool Retry = false)
 {
-    public static FileRefusal Of(HostException cause) => new(503, cause.Kind.ToString(), cause.ForClients, cause.IsRetryable);
+    public static FileRefusal Of(HostException cause) =>
+        new(503, cause.Kind.ToString(), cause.ForClients, cause.IsRetryable);
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

@@ -14,6 +14,8 @@ internal static class FileCondition
 
     private static bool? Matches(IList<string?> header, string tag, bool isStrong) =>
         EntityTagHeaderValue.TryParseList(header!, out var tags)
-        ? tags.Any(one => one.Equals(EntityTagHeaderValue.Any) || one.Compare(new EntityTagHeaderValue(tag), isStrong))
-        : null;
+            ? tags.Any(one =>
+                one.Equals(EntityTagHeaderValue.Any) || one.Compare(new EntityTagHeaderValue(tag), isStrong)
+            )
+            : null;
 }

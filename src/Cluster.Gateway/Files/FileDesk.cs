@@ -9,7 +9,12 @@ using Microsoft.AspNetCore.Http;
 namespace ActorCluster.Gateway;
 
 /// <summary>The URLs of uploads and downloads. A URL names its user, so no cookie counts, and no foreign page can use one.</summary>
-internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableArray<string>> secrets, TimeProvider time) : IDisposable
+internal sealed class FileDesk(
+    IChatHost host,
+    IRoomFiles files,
+    Func<ImmutableArray<string>> secrets,
+    TimeProvider time
+) : IDisposable
 {
     private readonly TokenSeal _seal = FilePass.SealOf(secrets);
 
@@ -25,8 +30,10 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
     /// <summary>A file that the user may get; null if there is none, or the user may not. Nobody is told which.</summary>
     /// <exception cref="HostException">The database is unavailable.</exception>
     public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
-        access.IsMember && RoomFile.IsId(id) && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message)
-            && access.Covers(message)
+        access.IsMember
+        && RoomFile.IsId(id)
+        && await files.FindAsync(room, id).ConfigureAwait(false) is var (file, message)
+        && access.Covers(message)
             ? file
             : null;
 
@@ -46,17 +53,23 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
             return;
         }
 
-        if (await CarryAsync(context, token).ConfigureAwait(false) is not { } refusal) return;
+        if (await CarryAsync(context, token).ConfigureAwait(false) is not { } refusal)
+            return;
         context.Response.StatusCode = refusal.Status;
-        if (refusal.Status == 503) headers.RetryAfter = "1";
+        if (refusal.Status == 503)
+            headers.RetryAfter = "1";
         await context.Response.WriteAsJsonAsync(refusal, FileJson.Default.FileRefusal).ConfigureAwait(false);
     }
 
     private async Task<FileRefusal?> CarryAsync(HttpContext context, string token)
     {
         var isUpload = HttpMethods.IsPost(context.Request.Method);
-        if (Transfers.IsStopping) return new(503, "Unavailable", "This node stops; ask again.", Retry: true);
-        if (FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass || pass.Bytes > 0 != isUpload)
+        if (Transfers.IsStopping)
+            return new(503, "Unavailable", "This node stops; ask again.", Retry: true);
+        if (
+            FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
+            || pass.Bytes > 0 != isUpload
+        )
             return new(403, "BadToken", reason, Retry: true);
         if (host.State != HostState.Serving)
         {
@@ -70,8 +83,14 @@ internal sealed class FileDesk(IChatHost host, IRoomFiles files, Func<ImmutableA
             if (isUpload)
             {
                 return RoomAccess.MayUpload(pass.Room, pass.User, standing)
-                    ? await Transfers.TakeAsync(context, new FileUpload(pass.Room, pass.User, pass.Of, pass.Bytes)).ConfigureAwait(false)
-                    : new(403, nameof(RoomRefusal.NotInRoom), $"You are not in {RoomKey.Describe(pass.Room)} any more.");
+                    ? await Transfers
+                        .TakeAsync(context, new FileUpload(pass.Room, pass.User, pass.Of, pass.Bytes))
+                        .ConfigureAwait(false)
+                    : new(
+                        403,
+                        nameof(RoomRefusal.NotInRoom),
+                        $"You are not in {RoomKey.Describe(pass.Room)} any more."
+                    );
             }
 
             return await FindAsync(RoomAccess.Of(standing), pass.Room, pass.Of).ConfigureAwait(false) is { } file

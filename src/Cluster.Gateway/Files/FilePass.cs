@@ -13,19 +13,33 @@ namespace ActorCluster.Gateway;
 internal sealed record FilePass(string User, string Room, string Of, long Bytes = 0)
 {
     /// <summary>Until then the node must have heard of it. Some proxies read a whole file before they hand on its beginning.</summary>
-    private TimeSpan Lifetime => TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin(Bytes) : TimeSpan.Zero);
+    private TimeSpan Lifetime =>
+        TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin(Bytes) : TimeSpan.Zero);
 
     public static TokenSeal SealOf(Func<ImmutableArray<string>> secrets) => new(secrets, "actorcluster file pass v1");
 
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
-        seal.Seal(Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{Of}"))); // No name has a line break.
+        seal.Seal(
+            Encoding.UTF8.GetBytes(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{Of}"
+                )
+            )
+        ); // No name has a line break.
 
     /// <summary>What a token allows, or null and why nothing.</summary>
     public static FilePass? Check(string token, TokenSeal seal, DateTimeOffset now, out string reason)
     {
         reason = "This address was not issued by this cluster; ask for the file again.";
-        if (seal.Open(token) is not { } said || Encoding.UTF8.GetString(said).Split('\n') is not [var until, var bytes, var user, var room, var of]) return null;
+        if (
+            seal.Open(token) is not { } said
+            || Encoding.UTF8.GetString(said).Split('\n') is not [var until, var bytes, var user, var room, var of]
+        )
+            return null;
         reason = "This address is too old; ask for the file again.";
-        return long.Parse(until, CultureInfo.InvariantCulture) < now.ToUnixTimeMilliseconds() ? null : new FilePass(user, room, of, long.Parse(bytes, CultureInfo.InvariantCulture));
+        return long.Parse(until, CultureInfo.InvariantCulture) < now.ToUnixTimeMilliseconds()
+            ? null
+            : new FilePass(user, room, of, long.Parse(bytes, CultureInfo.InvariantCulture));
     }
 }

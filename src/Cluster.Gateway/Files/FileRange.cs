@@ -12,8 +12,12 @@ internal sealed record FileRange(long Offset, long Length, bool IsAsked)
     /// <returns>Null if the range lies outside the file.</returns>
     public static FileRange? Of(string? range, string? ifRange, string tag, long bytes)
     {
-        if (!RangeHeaderValue.TryParse(range, out var asked) || asked.Ranges.Count != 1
-            || !asked.Unit.Equals("bytes", StringComparison.OrdinalIgnoreCase) || (ifRange is not null && ifRange.Trim() != tag))
+        if (
+            !RangeHeaderValue.TryParse(range, out var asked)
+            || asked.Ranges.Count != 1
+            || !asked.Unit.Equals("bytes", StringComparison.OrdinalIgnoreCase)
+            || (ifRange is not null && ifRange.Trim() != tag)
+        )
         {
             return new FileRange(0, bytes, IsAsked: false);
         }

@@ -14,7 +14,10 @@ internal sealed record SwitchOrder(string? To, long? Term);
 /// <param name="Within">Seconds over which the moves are spread.</param>
 internal sealed record DrainOrder(double Within = 0);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow)]
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow
+)]
 [JsonSerializable(typeof(SwitchOrder))]
 [JsonSerializable(typeof(SwitchResult))]
 [JsonSerializable(typeof(DrainOrder))]

@@ -19,7 +19,9 @@ internal static class OperatorRoute
     public static void RequireAuthorization(IEndpointRouteBuilder endpoints, string method)
     {
         if (endpoints.ServiceProvider.GetService<IAuthorizationService>() is null)
-            throw new InvalidOperationException($"{method} changes the cluster, so it needs authorization: call services.AddAuthorization(...) and app.UseAuthorization(), and give {method} the policy of your operators.");
+            throw new InvalidOperationException(
+                $"{method} changes the cluster, so it needs authorization: call services.AddAuthorization(...) and app.UseAuthorization(), and give {method} the policy of your operators."
+            );
     }
 
     /// <param name="route">The route.</param>
@@ -34,10 +36,27 @@ internal static class OperatorRoute
     public static string Who(HttpContext context, string name) => $"{name} at {context.Connection.RemoteIpAddress}";
 
     /// <summary>Does what a signed-in user asks, and writes it into the node's audit log.</summary>
-    public static async Task<T> AuditedAsync<T>(HttpContext context, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf, Func<string, T> notDone)
+    public static async Task<T> AuditedAsync<T>(
+        HttpContext context,
+        string what,
+        Func<Task<T>> act,
+        Func<T, Outcome> outcomeOf,
+        Func<string, T> notDone
+    )
     {
-        try { return await (context.RequestServices.GetService<Audit>()?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf) ?? act()).ConfigureAwait(false); }
-        catch (StoreUnavailableException away) { return notDone($"The database is unavailable: {away.Message} It is safe to retry."); }
+        try
+        {
+            return await (
+                context
+                    .RequestServices.GetService<Audit>()
+                    ?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf)
+                ?? act()
+            ).ConfigureAwait(false);
+        }
+        catch (StoreUnavailableException away)
+        {
+            return notDone($"The database is unavailable: {away.Message} It is safe to retry.");
+        }
     }
 
     /// <summary>Null when it is no such object, or too long.</summary>
@@ -45,9 +64,18 @@ internal static class OperatorRoute
         where T : class
     {
         var body = new byte[bytesMax + 1];
-        var length = await context.Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, context.RequestAborted).ConfigureAwait(false);
-        if (length > bytesMax) return null;
-        try { return JsonSerializer.Deserialize(body.AsSpan(0, length), type); }
-        catch (JsonException) { return null; }
+        var length = await context
+            .Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, context.RequestAborted)
+            .ConfigureAwait(false);
+        if (length > bytesMax)
+            return null;
+        try
+        {
+            return JsonSerializer.Deserialize(body.AsSpan(0, length), type);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 }

@@ -19,10 +19,14 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
     {
         lock (_memberships)
         {
-            if (_memberships.Count < GatewayLimits.RoomsPerSession) return;
+            if (_memberships.Count < GatewayLimits.RoomsPerSession)
+                return;
         }
 
-        throw new ApiProblem("TooManyRooms", $"A connection is in at most {GatewayLimits.RoomsPerSession} conferences; leave one first.");
+        throw new ApiProblem(
+            "TooManyRooms",
+            $"A connection is in at most {GatewayLimits.RoomsPerSession} conferences; leave one first."
+        );
     }
 
     /// <summary>A join has succeeded. It is attended until the membership or the connection ends.</summary>
@@ -30,7 +34,8 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
     {
         lock (_memberships)
         {
-            if (!start.Access.IsMember || !_memberships.Add((conference, start.Access.Since))) return;
+            if (!start.Access.IsMember || !_memberships.Add((conference, start.Access.Since)))
+                return;
         }
 
         _ = AttendAsync(new EventSubscription(subscriber, conference, conference, start));
@@ -41,7 +46,8 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         subscription.Open();
         try
         {
-            while (!await TryDrainAsync(subscription).ConfigureAwait(false)) await Task.Delay(s_unreadablePause, ended).ConfigureAwait(false);
+            while (!await TryDrainAsync(subscription).ConfigureAwait(false))
+                await Task.Delay(s_unreadablePause, ended).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -50,7 +56,8 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         finally
         {
             subscription.Close();
-            lock (_memberships) _memberships.Remove((subscription.Key, subscription.Access.Since));
+            lock (_memberships)
+                _memberships.Remove((subscription.Key, subscription.Access.Since));
         }
     }
 

@@ -25,7 +25,9 @@ internal sealed record HubCommand(ClientFrame.Command Command, string? Key, stri
         }
         catch (InvalidOperationException)
         {
-            throw ApiProblem.Invalid("The fields have half of a surrogate pair, which is no text; split text only between characters.");
+            throw ApiProblem.Invalid(
+                "The fields have half of a surrogate pair, which is no text; split text only between characters."
+            );
         }
     }
 
@@ -43,10 +45,14 @@ internal sealed class HubCommands(ApiLimits limits)
     public async Task<byte[]> ExecuteAsync(HubSession session, HubCommand sent)
     {
         var binding = CommandBindings.Find(sent.Command.Name) ?? throw new ApiProblem(CommandBindings.Unknown);
-        if (binding.Check(sent.Command) is { } incomplete) throw new ApiProblem(incomplete);
+        if (binding.Check(sent.Command) is { } incomplete)
+            throw new ApiProblem(incomplete);
         Action<Utf8JsonWriter>? fields = null;
-        await limits.WithinAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
-            fields = await AnswerAsync(session, binding, sent).ConfigureAwait(false)).ConfigureAwait(false);
+        await limits
+            .WithinAsync(session.Subscriber.User, isSearch: sent.Command.Name is "search" or "directory", async () =>
+                fields = await AnswerAsync(session, binding, sent).ConfigureAwait(false)
+            )
+            .ConfigureAwait(false);
         return ServerFrames.Write(fields!);
     }
 
@@ -58,25 +64,37 @@ internal sealed class HubCommands(ApiLimits limits)
         {
             case RoomBinding change:
                 var what = change.CommandOf(call.Caller.User, command);
-                var attendance = what is JoinCommand or CreateCommand && ConferenceKey.Is(room!) ? session.Attendance : null;
+                var attendance =
+                    what is JoinCommand or CreateCommand && ConferenceKey.Is(room!) ? session.Attendance : null;
                 attendance?.EnsureRoom();
                 var rechecks = session.Subscriber.Rechecks;
-                var reply = await _changes.ExecuteAsync(call, room!, command.Room!, what, sent.Key).ConfigureAwait(false);
+                var reply = await _changes
+                    .ExecuteAsync(call, room!, command.Room!, what, sent.Key)
+                    .ConfigureAwait(false);
                 attendance?.Attend(room!, new StreamStart(RoomAccess.Of(room!, reply), reply.Head, rechecks));
                 return json => json.WriteNumber("seq", reply.Seq);
             case QueryBinding query when command.Media is null:
                 var context = new QueryContext(call.Gateway.Dispatcher, call.Caller, command);
-                return UserCall.ValueOf(await query.FieldsAsync(query.RequestOf(room, command), context).ConfigureAwait(false));
+                return UserCall.ValueOf(
+                    await query.FieldsAsync(query.RequestOf(room, command), context).ConfigureAwait(false)
+                );
             case var _ when command.Name == "history":
                 var isBackwards = command.Fields.Before > 0;
-                var request = new HistoryRequest(room!, isBackwards ? command.Fields.Before : command.After, isBackwards, command.Limit)
+                var request = new HistoryRequest(
+                    room!,
+                    isBackwards ? command.Fields.Before : command.After,
+                    isBackwards,
+                    command.Limit
+                )
                 {
                     OnlyMessages = command.Fields.OnlyMessages,
                 };
                 var page = await call.AskAsync(request).ConfigureAwait(false);
                 return json => HistoryFrames.Write(json, page);
             default:
-                throw ApiProblem.Invalid($"The hub has no {command.Name}; it needs a client of the WebSocket protocol.");
+                throw ApiProblem.Invalid(
+                    $"The hub has no {command.Name}; it needs a client of the WebSocket protocol."
+                );
         }
     }
 }

@@ -11,7 +11,8 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
 
     public Subscriber Subscriber { get; } = new(gateway.Subscriptions, credentials.ToCaller());
 
-    public HubAttendance Attendance => LazyInitializer.EnsureInitialized(ref _attendance, () => new HubAttendance(Subscriber, _ended));
+    public HubAttendance Attendance =>
+        LazyInitializer.EnsureInitialized(ref _attendance, () => new HubAttendance(Subscriber, _ended));
 
     /// <exception cref="ApiProblem">The connection is not admitted.</exception>
     public static async Task OpenAsync(HubCallerContext context, ClusterGateway gateway)
@@ -19,10 +20,15 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         try
         {
             var credentials = await UserCall.AdmitAsync(context.GetHttpContext()!, gateway).ConfigureAwait(false);
-            if (!gateway.TryEnter()) throw ApiProblem.Later("Full", gateway.Full);
+            if (!gateway.TryEnter())
+                throw ApiProblem.Later("Full", gateway.Full);
             var session = new HubSession(gateway, credentials, context);
             context.Items[typeof(HubSession)] = session;
-            _ = gateway.Streams.RunAsync(new OpenStream(credentials, session.Subscriber, context.Abort), session.HoldAsync, session._ended);
+            _ = gateway.Streams.RunAsync(
+                new OpenStream(credentials, session.Subscriber, context.Abort),
+                session.HoldAsync,
+                session._ended
+            );
         }
         catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection.RetryAfterMs: not null })
         {
@@ -30,18 +36,23 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
         }
     }
 
-    public static HubSession Of(HubCallerContext context) => context.Items.TryGetValue(typeof(HubSession), out var session)
-        ? (HubSession)session!
-        : throw ApiProblem.Later("Unavailable", "This node cannot serve now; connect again.");
+    public static HubSession Of(HubCallerContext context) =>
+        context.Items.TryGetValue(typeof(HubSession), out var session)
+            ? (HubSession)session!
+            : throw ApiProblem.Later("Unavailable", "This node cannot serve now; connect again.");
 
     public UserCall NewCall() => new(gateway, credentials);
 
     /// <summary>Takes a place for a stream, to be given back with <see cref="LeaveStream"/>.</summary>
     public void EnterStream()
     {
-        if (Interlocked.Increment(ref _streams) <= GatewayLimits.RoomsPerSession) return;
+        if (Interlocked.Increment(ref _streams) <= GatewayLimits.RoomsPerSession)
+            return;
         LeaveStream();
-        throw new ApiProblem("TooManyRooms", $"A connection listens to at most {GatewayLimits.RoomsPerSession} rooms; end a stream first.");
+        throw new ApiProblem(
+            "TooManyRooms",
+            $"A connection listens to at most {GatewayLimits.RoomsPerSession} rooms; end a stream first."
+        );
     }
 
     public void LeaveStream() => Interlocked.Decrement(ref _streams);
@@ -50,9 +61,11 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
     {
         gateway.Host.Presence.Connected(credentials.User!);
         // A gateway that stopped before this connection was listed has not ended it.
-        if (!gateway.IsStopped) await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!gateway.IsStopped)
+            await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         gateway.Host.Presence.Disconnected(credentials.User!);
         gateway.Leave();
-        if (!_ended.IsCancellationRequested) context.SendAway();
+        if (!_ended.IsCancellationRequested)
+            context.SendAway();
     }
 }

@@ -24,12 +24,14 @@ internal static class HubValues
         try
         {
             var fields = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = ClientFrame.DepthMax });
-            if (fields.RootElement.ValueKind == JsonValueKind.Object) return fields;
+            if (fields.RootElement.ValueKind == JsonValueKind.Object)
+                return fields;
             fields.Dispose();
         }
         catch (JsonException)
         {
-            if (ClientFrame.TooDeep(json, id: 1) is not null) throw new ApiProblem(CustomData.TooDeep);
+            if (ClientFrame.TooDeep(json, id: 1) is not null)
+                throw new ApiProblem(CustomData.TooDeep);
         }
         throw ApiProblem.Invalid("""The fields must be an object, such as { "room": "lobby" }.""");
     }
@@ -41,35 +43,39 @@ internal static class HubValues
         return Of(document.RootElement);
     }
 
-    private static object? Of(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.Object => MapOf(value),
-        JsonValueKind.Array => value.EnumerateArray().Select(Of).ToList(),
-        JsonValueKind.String => value.GetString(),
-        JsonValueKind.Number when value.TryGetInt64(out var whole) => whole,
-        JsonValueKind.Number when value.TryGetDouble(out var number) && double.IsFinite(number) => number,
-        JsonValueKind.Number => value.GetRawText(), // JSON cannot write infinity, and the failure would close every reader's connection.
-        JsonValueKind.Null => null,
-        _ => value.GetBoolean(),
-    };
+    private static object? Of(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Object => MapOf(value),
+            JsonValueKind.Array => value.EnumerateArray().Select(Of).ToList(),
+            JsonValueKind.String => value.GetString(),
+            JsonValueKind.Number when value.TryGetInt64(out var whole) => whole,
+            JsonValueKind.Number when value.TryGetDouble(out var number) && double.IsFinite(number) => number,
+            JsonValueKind.Number => value.GetRawText(), // JSON cannot write infinity, and the failure would close every reader's connection.
+            JsonValueKind.Null => null,
+            _ => value.GetBoolean(),
+        };
 
     private static Dictionary<string, object?> MapOf(JsonElement value)
     {
         var map = new Dictionary<string, object?>();
-        foreach (var field in value.EnumerateObject()) map[field.Name] = Of(field.Value);
+        foreach (var field in value.EnumerateObject())
+            map[field.Name] = Of(field.Value);
         return map;
     }
 
     private static byte[] JsonOf(IDictionary map)
     {
         var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer)) Write(json, map);
+        using (var json = new Utf8JsonWriter(buffer))
+            Write(json, map);
         return buffer.WrittenSpan.ToArray();
     }
 
     private static void Write(Utf8JsonWriter json, object? value)
     {
-        if (json.CurrentDepth > ClientFrame.DepthMax) throw new ApiProblem(CustomData.TooDeep);
+        if (json.CurrentDepth > ClientFrame.DepthMax)
+            throw new ApiProblem(CustomData.TooDeep);
         switch (value)
         {
             case null:
@@ -98,7 +104,8 @@ internal static class HubValues
                 break;
             case IEnumerable list:
                 json.WriteStartArray();
-                foreach (var element in list) Write(json, element);
+                foreach (var element in list)
+                    Write(json, element);
                 json.WriteEndArray();
                 break;
             case IConvertible number when double.IsFinite(number.ToDouble(CultureInfo.InvariantCulture)):

@@ -14,10 +14,13 @@ internal sealed class PresenceFilter : IHubFilter
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {
         var host = context.ServiceProvider.GetService<IChatHost>()
-            ?? throw new InvalidOperationException("AddClusterPresence() needs the services of ActorCluster: call services.AddClusterGateway().");
+            ?? throw new InvalidOperationException(
+                "AddClusterPresence() needs the services of ActorCluster: call services.AddClusterGateway()."
+            );
         // First, because a hub may turn the connection away.
         await next(context).ConfigureAwait(false);
-        if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_counted, user)) return;
+        if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_counted, user))
+            return;
         host.Presence.Connected(user);
         context.Context.Ended().UnsafeRegister(_ => host.Presence.Disconnected(user), null);
     }
@@ -26,7 +29,8 @@ internal sealed class PresenceFilter : IHubFilter
     private static string? UserOf(HubLifetimeContext context)
     {
         var options = context.ServiceProvider.GetRequiredService<IOptions<ClusterGatewayOptions>>().Value;
-        var user = (context.Context.GetHttpContext() is { } http ? Credentials.Of(http, options).User : null) ?? context.Context.UserIdentifier;
+        var user = (context.Context.GetHttpContext() is { } http ? Credentials.Of(http, options).User : null)
+            ?? context.Context.UserIdentifier;
         return user is not null && ChatNames.IsUser(user) ? user : null;
     }
 }

@@ -7,14 +7,21 @@ namespace ActorCluster.Gateway;
 /// <summary>Rooms for SignalR clients (docs/signalr-rooms.md). The names and arguments of its public methods are the protocol.</summary>
 internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hub
 {
-    public override Task OnConnectedAsync() => TellingFailuresAsync(async () =>
-    {
-        await HubSession.OpenAsync(Context, gateway).ConfigureAwait(false);
-        return true;
-    });
+    public override Task OnConnectedAsync() =>
+        TellingFailuresAsync(async () =>
+        {
+            await HubSession.OpenAsync(Context, gateway).ConfigureAwait(false);
+            return true;
+        });
 
-    public Task<object?> Command(string? name, object? fields) => TellingFailuresAsync(async () =>
-        HubValues.Of(await commands.ExecuteAsync(HubSession.Of(Context), HubCommand.Parse(name ?? "", fields)).ConfigureAwait(false)));
+    public Task<object?> Command(string? name, object? fields) =>
+        TellingFailuresAsync(async () =>
+            HubValues.Of(
+                await commands
+                    .ExecuteAsync(HubSession.Of(Context), HubCommand.Parse(name ?? "", fields))
+                    .ConfigureAwait(false)
+            )
+        );
 
     public async IAsyncEnumerable<object> Listen(object? fields, [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -23,16 +30,25 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         while (await TellingFailuresAsync(next).ConfigureAwait(false))
         {
             var sent = events.Current;
-            yield return new Dictionary<string, object?> { ["event"] = sent.Name, ["cursor"] = sent.Cursor, ["data"] = HubValues.Of(sent.Json) };
+            yield return new Dictionary<string, object?>
+            {
+                ["event"] = sent.Name,
+                ["cursor"] = sent.Cursor,
+                ["data"] = HubValues.Of(sent.Json),
+            };
         }
     }
 
     private static async IAsyncEnumerable<StreamEvent> ReadAsync(
-        HubCallerContext context, object? fields, [EnumeratorCancellation] CancellationToken cancel)
+        HubCallerContext context,
+        object? fields,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var session = HubSession.Of(context);
         var sent = HubCommand.Parse("Listen", fields);
-        if (sent.Command.Room is null) throw ApiProblem.Invalid("Listen needs a room.");
+        if (sent.Command.Room is null)
+            throw ApiProblem.Invalid("Listen needs a room.");
         var from = sent.Cursor is { Length: > 0 } cursor
             ? StreamEvent.Parse("cursor", cursor)
             : new StreamPosition(sent.Command.After < 0 ? StreamPosition.Now : sent.Command.After);
@@ -45,7 +61,8 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
             await foreach (var next in events.ConfigureAwait(false))
             {
                 yield return next;
-                if (next.Name == StreamEvent.Left) yield break;
+                if (next.Name == StreamEvent.Left)
+                    yield break;
             }
             throw ApiProblem.Later("Unavailable", "The stream was interrupted; listen again from your cursor.");
         }
@@ -64,7 +81,9 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         }
         catch (Exception cause) when (ApiProblem.Of(cause) is { Rejection: var rejection })
         {
-            throw new HubException($"{rejection.Code}{(rejection.RetryAfterMs is null ? "" : " (retry)")}: {rejection.Message}");
+            throw new HubException(
+                $"{rejection.Code}{(rejection.RetryAfterMs is null ? "" : " (retry)")}: {rejection.Message}"
+            );
         }
     }
 }

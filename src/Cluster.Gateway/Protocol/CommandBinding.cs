@@ -40,14 +40,18 @@ internal class CommandBinding(Addressee to, Func<ClientFrame.Command, string?>? 
 }
 
 /// <summary>A command that changes a room. It is ordered, and takes effect at most once.</summary>
-internal sealed class RoomBinding(Addressee to, Func<string, ClientFrame.Command, RoomCommand> command, Func<ClientFrame.Command, string?>? lacks = null)
-    : CommandBinding(to, lacks)
+internal sealed class RoomBinding(
+    Addressee to,
+    Func<string, ClientFrame.Command, RoomCommand> command,
+    Func<ClientFrame.Command, string?>? lacks = null
+) : CommandBinding(to, lacks)
 {
     public RoomCommand CommandOf(string user, ClientFrame.Command frame) => command(user, frame);
 }
 
 /// <summary>A request that a client may repeat without harm.</summary>
-internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks) : CommandBinding(to, lacks)
+internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks)
+    : CommandBinding(to, lacks)
 {
     /// <summary>Its answer may be large, so a connection reads one at a time.</summary>
     public bool IsPage { get; init; }
@@ -63,21 +67,30 @@ internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, str
 
 /// <inheritdoc />
 internal sealed class QueryBinding<T>(
-    Addressee to, Func<string?, ClientFrame.Command, Request<T>> request, Action<Utf8JsonWriter, T, QueryContext>? write = null,
-    Func<ClientFrame.Command, string?>? lacks = null) : QueryBinding(to, lacks)
+    Addressee to,
+    Func<string?, ClientFrame.Command, Request<T>> request,
+    Action<Utf8JsonWriter, T, QueryContext>? write = null,
+    Func<ClientFrame.Command, string?>? lacks = null
+) : QueryBinding(to, lacks)
 {
     public override Request RequestOf(string? room, ClientFrame.Command frame) => request(room, frame);
 
     public override async Task<byte[]> AnswerAsync(Request request, QueryContext context)
     {
         var (fields, rejection) = await FieldsAsync(request, context).ConfigureAwait(false);
-        return rejection is null ? ServerFrames.Ok(context.Frame.Id, fields) : ServerFrames.Error(context.Frame.Id, rejection);
+        return rejection is null
+            ? ServerFrames.Ok(context.Frame.Id, fields)
+            : ServerFrames.Error(context.Frame.Id, rejection);
     }
 
     public override async ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context)
     {
-        var (value, rejection) = await context.Dispatcher.DispatchAsync(context.Caller, (Request<T>)request).ConfigureAwait(false);
-        return rejection is null ? Result.Of<Action<Utf8JsonWriter>>(json => write?.Invoke(json, value, context)) : rejection;
+        var (value, rejection) = await context
+            .Dispatcher.DispatchAsync(context.Caller, (Request<T>)request)
+            .ConfigureAwait(false);
+        return rejection is null
+            ? Result.Of<Action<Utf8JsonWriter>>(json => write?.Invoke(json, value, context))
+            : rejection;
     }
 }
 

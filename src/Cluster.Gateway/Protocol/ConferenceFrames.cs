@@ -15,26 +15,33 @@ internal static class ConferenceFrames
         ConferenceJson.WritePlan(w, state.Plan);
         w.WriteBoolean("locked", state.IsLocked);
         w.WriteBoolean("ended", state.HasEnded);
-        if (state.IsPinned) w.WriteBoolean("pinned", true);
-        if (state.Plan.IsWebinar) w.WriteNumber("members", status.Members);
+        if (state.IsPinned)
+            w.WriteBoolean("pinned", true);
+        if (state.Plan.IsWebinar)
+            w.WriteNumber("members", status.Members);
         ConferenceJson.WritePlace(w, state.ServerOf(user) ?? state.Media);
         w.WriteStartArray("hosts");
-        foreach (var person in state.People.Where(p => p.IsHost)) w.WriteStringValue(person.Name);
+        foreach (var person in state.People.Where(p => p.IsHost))
+            w.WriteStringValue(person.Name);
         w.WriteEndArray();
         w.WriteStartArray("people");
         foreach (var person in state.People.Where(p => p.Standing == PersonStanding.Here))
         {
             w.WriteStartObject();
             w.WriteString("user", person.Name);
-            if (person.IsMuted) w.WriteBoolean("muted", true);
-            if (person.HasHandUp) w.WriteBoolean("hand", true);
-            if (person.IsOnStage) w.WriteBoolean("stage", true);
+            if (person.IsMuted)
+                w.WriteBoolean("muted", true);
+            if (person.HasHandUp)
+                w.WriteBoolean("hand", true);
+            if (person.IsOnStage)
+                w.WriteBoolean("stage", true);
             ConferenceJson.WriteMedia(w, person.Sends);
             w.WriteEndObject();
         }
         w.WriteEndArray();
         w.WriteStartArray("waiting");
-        foreach (var person in state.People.Where(p => p.Standing == PersonStanding.Waiting)) w.WriteStringValue(person.Name);
+        foreach (var person in state.People.Where(p => p.Standing == PersonStanding.Waiting))
+            w.WriteStringValue(person.Name);
         w.WriteEndArray();
         w.WriteEndObject();
     }

@@ -35,16 +35,21 @@ internal sealed record EntityFields(string Kind, string Id)
                 : (null, "a stream: the id of a follow");
         }
 
-        if (ClientFrame.TextOf(root, "kind") is not { } kind) return (null, "a kind");
+        if (ClientFrame.TextOf(root, "kind") is not { } kind)
+            return (null, "a kind");
         if (ClientFrame.TextOf(root, "entity") is not { } id || !EntityLimits.IsName(id))
-            return (null, $"an entity: an id of 1 to {EntityLimits.NameCharacters} characters, without control characters");
+            return (
+                null,
+                $"an entity: an id of 1 to {EntityLimits.NameCharacters} characters, without control characters"
+            );
         var fields = new EntityFields(kind, id);
         return command switch
         {
             Send => ClientFrame.TextOf(root, "name") is { } name
                 ? (fields with { Command = new NamedJson(name, DataOf(root)) }, null)
                 : (null, "the name of a command"),
-            Follow => (ClientFrame.NumberOf(root, "after", -1), ClientFrame.NumberOf(root, "at", 0)) is ( >= 0 and var after, >= 0 and var at)
+            Follow => (ClientFrame.NumberOf(root, "after", -1), ClientFrame.NumberOf(root, "at", 0))
+                is (>= 0 and var after, >= 0 and var at)
                 ? (fields with { Cursor = (after, at) }, null)
                 : (null, "an after of 0 or more, and an at of 0 or more if any"),
             _ => (fields, null),

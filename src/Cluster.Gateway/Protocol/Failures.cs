@@ -16,16 +16,22 @@ internal static class Failures
     /// <summary>Null for an exception that is a bug.</summary>
     /// <param name="cause">What a request has thrown.</param>
     /// <param name="isStoreAway">Clients then come back within a second of its return, and not all at the same moment.</param>
-    public static Rejection? Of(Exception cause, bool isStoreAway = false) => cause switch
-    {
-        HostException failure => new(CodeOf(failure.Kind), failure.ForClients) { RetryAfterMs = PauseOf(failure, isStoreAway) },
-        InvalidDataException => Unavailable(cause.Message), // Another node may run the newer release that wrote the event.
-        _ => null,
-    };
+    public static Rejection? Of(Exception cause, bool isStoreAway = false) =>
+        cause switch
+        {
+            HostException failure => new(CodeOf(failure.Kind), failure.ForClients)
+            {
+                RetryAfterMs = PauseOf(failure, isStoreAway),
+            },
+            InvalidDataException => Unavailable(cause.Message), // Another node may run the newer release that wrote the event.
+            _ => null,
+        };
 
-    private static Rejection Unavailable(string message) => new(nameof(HostFailure.Unavailable), message) { RetryAfterMs = AnyPause };
+    private static Rejection Unavailable(string message) =>
+        new(nameof(HostFailure.Unavailable), message) { RetryAfterMs = AnyPause };
 
-    private static string CodeOf(HostFailure kind) => (kind is HostFailure.NotStarted ? HostFailure.Unavailable : kind).ToString();
+    private static string CodeOf(HostFailure kind) =>
+        (kind is HostFailure.NotStarted ? HostFailure.Unavailable : kind).ToString();
 
     private static int? PauseOf(HostException failure, bool isStoreAway) =>
         !failure.IsRetryable ? null

@@ -18,8 +18,10 @@ internal sealed class ItemsFrame
     /// <param name="item">JSON of an item.</param>
     public void Add(byte[] prefix, byte[] item)
     {
-        if (Length == 0) Put(prefix);
-        else Put(","u8);
+        if (Length == 0)
+            Put(prefix);
+        else
+            Put(","u8);
         Put(item);
     }
 
@@ -29,13 +31,15 @@ internal sealed class ItemsFrame
     /// <summary>Gives the buffer back: the frame is empty again.</summary>
     public void Release()
     {
-        if (_buffer.Length > 0) ArrayPool<byte>.Shared.Return(_buffer);
+        if (_buffer.Length > 0)
+            ArrayPool<byte>.Shared.Return(_buffer);
         (_buffer, Length) = ([], 0);
     }
 
     private void Put(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length > _buffer.Length - Length) Enlarge(bytes.Length);
+        if (bytes.Length > _buffer.Length - Length)
+            Enlarge(bytes.Length);
         bytes.CopyTo(_buffer.AsSpan(Length));
         Length += bytes.Length;
     }
@@ -44,7 +48,8 @@ internal sealed class ItemsFrame
     {
         var larger = ArrayPool<byte>.Shared.Rent(Math.Max(UsualBytes, 2 * (Length + bytes)));
         _buffer.AsSpan(0, Length).CopyTo(larger);
-        if (_buffer.Length > 0) ArrayPool<byte>.Shared.Return(_buffer);
+        if (_buffer.Length > 0)
+            ArrayPool<byte>.Shared.Return(_buffer);
         _buffer = larger;
     }
 }

@@ -6,7 +6,17 @@ internal static class Mistakes
     private const int QuotedMax = 40;
 
     /// <summary>What this and other APIs call the position of a page.</summary>
-    private static readonly string[] s_positions = ["after", "before", "behind", "cursor", "next", "offset", "skip", "page"];
+    private static readonly string[] s_positions =
+    [
+        "after",
+        "before",
+        "behind",
+        "cursor",
+        "next",
+        "offset",
+        "skip",
+        "page",
+    ];
 
     /// <summary>Names that people guess, or take from the .NET API, with the field that they mean.</summary>
     private static readonly Dictionary<string, string> s_synonyms = new(StringComparer.Ordinal)
@@ -30,7 +40,8 @@ internal static class Mistakes
     /// <summary>Whether an unknown name is meant as that field: a synonym, another case or separator, or one letter off.</summary>
     public static bool IsMisspelling(string given, string field)
     {
-        if (given.Length > QuotedMax) return false;
+        if (given.Length > QuotedMax)
+            return false;
         var plain = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
         return s_synonyms.GetValueOrDefault(plain) == field
             || (!s_words.Contains(plain) && IsOneEditFrom(plain, field.ToLowerInvariant()));
@@ -41,15 +52,18 @@ internal static class Mistakes
 
     /// <summary>Whether it asks for a page other than the first.</summary>
     public static bool IsPosition(string name, string value) =>
-        s_positions.Contains(name, StringComparer.OrdinalIgnoreCase) && IsSet(value) && (name, value) is not ("page", "1");
+        s_positions.Contains(name, StringComparer.OrdinalIgnoreCase)
+        && IsSet(value)
+        && (name, value) is not ("page", "1");
 
     /// <summary>Why a number is not taken for milliseconds since 1970; null if it is.</summary>
-    public static string? OfTime(string name, long number) => number
-        is (>= 1_000 and < 315_532_800_000) // Before 1980: a year, a date such as 20270131, or seconds.
-        or (>= 19_000_000_000_000 and < 22_000_000_000_000) // A date and time, such as 20270131090000.
-        or (>= 1_000_000_000_000_000 and < 5_000_000_000_000_000) // Microseconds.
-        ? $"{name} is {number}, which does not look like milliseconds since 1970; those have 13 digits."
-        : null;
+    public static string? OfTime(string name, long number) =>
+        number
+            is (>= 1_000 and < 315_532_800_000) // Before 1980: a year, a date such as 20270131, or seconds.
+                or (>= 19_000_000_000_000 and < 22_000_000_000_000) // A date and time, such as 20270131090000.
+                or (>= 1_000_000_000_000_000 and < 5_000_000_000_000_000) // Microseconds.
+            ? $"{name} is {number}, which does not look like milliseconds since 1970; those have 13 digits."
+            : null;
 
     public static string Quoted(string text) =>
         $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
@@ -60,8 +74,15 @@ internal static class Mistakes
         var same = one.CommonPrefixLength(other);
         one = one[same..];
         other = other[same..];
-        if (one.IsEmpty || other.IsEmpty) return one.Length + other.Length <= 1;
-        return one[1..].SequenceEqual(other) || one.SequenceEqual(other[1..]) || one[1..].SequenceEqual(other[1..])
-            || (one is [var first, var second, ..] && other.StartsWith([second, first]) && one[2..].SequenceEqual(other[2..]));
+        if (one.IsEmpty || other.IsEmpty)
+            return one.Length + other.Length <= 1;
+        return one[1..].SequenceEqual(other)
+            || one.SequenceEqual(other[1..])
+            || one[1..].SequenceEqual(other[1..])
+            || (
+                one is [var first, var second, ..]
+                && other.StartsWith([second, first])
+                && one[2..].SequenceEqual(other[2..])
+            );
     }
 }

@@ -133,24 +133,33 @@ internal sealed record RoomFields
 
         long Number(string name, long absent, ref string why)
         {
-            if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null) return absent;
-            if (value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) && number >= 0) return number;
+            if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
+                return absent;
+            if (value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) && number >= 0)
+                return number;
             why = $"{name} is no whole number of 0 or more.";
             return absent;
         }
 
         IReadOnlyList<string> FileIds(ref string why)
         {
-            if (!root.TryGetProperty("files", out var value) || value.ValueKind == JsonValueKind.Null) return [];
-            if (value.ValueKind == JsonValueKind.Array && value.EnumerateArray().All(id => id.ValueKind == JsonValueKind.String)) return [.. value.EnumerateArray().Select(id => id.GetString()!)];
+            if (!root.TryGetProperty("files", out var value) || value.ValueKind == JsonValueKind.Null)
+                return [];
+            if (
+                value.ValueKind == JsonValueKind.Array
+                && value.EnumerateArray().All(id => id.ValueKind == JsonValueKind.String)
+            )
+                return [.. value.EnumerateArray().Select(id => id.GetString()!)];
             why = "files is no list of texts.";
             return [];
         }
 
         string Text(string name, ref string why)
         {
-            if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null) return "";
-            if (value.ValueKind == JsonValueKind.String) return value.GetString()!;
+            if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
+                return "";
+            if (value.ValueKind == JsonValueKind.String)
+                return value.GetString()!;
             why = $"{name} is no text.";
             return "";
         }

@@ -9,22 +9,29 @@ namespace ActorCluster.Gateway;
 internal static class RoomFrames
 {
     /// <summary>What somebody calls a room: a conversation by the other one's name.</summary>
-    public static string AddressFor(string user, string room) => RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
+    public static string AddressFor(string user, string room) =>
+        RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
 
     /// <summary>As many messages as a frame should hold, at least one, and where the next page begins.</summary>
     public static void WritePage(Utf8JsonWriter w, MessagePage page, QueryContext asked)
     {
         var before = WriteFound(w, page, asked.Frame.Room, asked.Caller.User);
-        if (before > 0) w.WriteNumber("before", before);
+        if (before > 0)
+            w.WriteNumber("before", before);
     }
 
     /// <summary>Returns before which message the next page begins; 0 if there is none.</summary>
     public static long WriteFound(Utf8JsonWriter w, MessagePage page, string? room, string user)
     {
         var bytes = 0;
-        var shown = page.Found.TakeWhile((found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0).ToList();
+        var shown = page
+            .Found.TakeWhile(
+                (found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0
+            )
+            .ToList();
         WriteFound(w, shown.Select(found => (room ?? AddressFor(user, found.Room), found.Item)));
-        if (page.IsPartial) w.WriteBoolean("partial", true);
+        if (page.IsPartial)
+            w.WriteBoolean("partial", true);
         return shown.Count < page.Found.Count ? shown[^1].Cursor : page.Before;
     }
 
@@ -44,7 +51,8 @@ internal static class RoomFrames
     public static void WriteOwn(Utf8JsonWriter w, IReadOnlyList<OwnRoom> rooms, string user)
     {
         w.WriteStartArray("rooms");
-        foreach (var room in rooms) WriteOwn(w, room, user);
+        foreach (var room in rooms)
+            WriteOwn(w, room, user);
         w.WriteEndArray();
     }
 
@@ -52,7 +60,8 @@ internal static class RoomFrames
     {
         w.WriteNumber("read", room.Read);
         w.WriteNumber("unread", room.Unread);
-        if (room.Mentions > 0) w.WriteNumber("mentions", room.Mentions);
+        if (room.Mentions > 0)
+            w.WriteNumber("mentions", room.Mentions);
     }
 
     public static void WriteListed(Utf8JsonWriter w, IReadOnlyList<RoomInfo> rooms)
@@ -76,7 +85,8 @@ internal static class RoomFrames
         CustomData.Write(w, "", room.DataText);
         w.WriteNumber("members", room.Members);
         w.WriteNumber("head", room.Head);
-        if (room.IsForAdmin) w.WriteBoolean("admin", true);
+        if (room.IsForAdmin)
+            w.WriteBoolean("admin", true);
     }
 
     private static void WriteFound(Utf8JsonWriter w, IEnumerable<(string Room, RoomItem Item)> found)
@@ -98,9 +108,11 @@ internal static class RoomFrames
     {
         w.WriteStartObject();
         ServerFrames.WriteAddress(w, AddressFor(user, room.Room));
-        if (room.Title.Length > 0) w.WriteString("title", room.Title);
+        if (room.Title.Length > 0)
+            w.WriteString("title", room.Title);
         CustomData.Write(w, room.Type, "");
-        if (room.Since == 0) w.WriteBoolean("invited", true);
+        if (room.Since == 0)
+            w.WriteBoolean("invited", true);
         else
         {
             w.WriteString("role", EnumNames.Of(room.Role));

@@ -12,7 +12,8 @@ internal static class UserFrames
     public static void WriteBlocked(Utf8JsonWriter w, IReadOnlyList<string> users)
     {
         w.WriteStartArray("blocked");
-        foreach (var user in users) w.WriteStringValue(user);
+        foreach (var user in users)
+            w.WriteStringValue(user);
         w.WriteEndArray();
     }
 
@@ -24,9 +25,12 @@ internal static class UserFrames
             w.WriteStartObject();
             w.WriteString("user", profile.Id);
             w.WriteString("displayName", profile.DisplayName);
-            if (profile.AvatarUrl.Length > 0) w.WriteString("avatarUrl", profile.AvatarUrl);
-            if (profile.IsLocked) w.WriteBoolean("locked", true);
-            if (profile.IsAmbiguous) w.WriteBoolean("ambiguous", true);
+            if (profile.AvatarUrl.Length > 0)
+                w.WriteString("avatarUrl", profile.AvatarUrl);
+            if (profile.IsLocked)
+                w.WriteBoolean("locked", true);
+            if (profile.IsAmbiguous)
+                w.WriteBoolean("ambiguous", true);
             w.WriteEndObject();
         }
         w.WriteEndArray();
@@ -40,9 +44,12 @@ internal static class UserFrames
             w.WriteStartObject();
             w.WriteString("user", person.User);
             w.WriteBoolean("online", person.IsOnline);
-            if (person.Show != Availability.Available) w.WriteString("show", EnumNames.Of(person.Show));
-            if (person.Text.Length > 0) w.WriteString("text", person.Text);
-            if (person.LastSeen is { } seen) w.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
+            if (person.Show != Availability.Available)
+                w.WriteString("show", EnumNames.Of(person.Show));
+            if (person.Text.Length > 0)
+                w.WriteString("text", person.Text);
+            if (person.LastSeen is { } seen)
+                w.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
             w.WriteEndObject();
         }
         w.WriteEndArray();
@@ -50,9 +57,11 @@ internal static class UserFrames
 
     public static void WriteUnknown(Utf8JsonWriter w, ImmutableArray<string> names)
     {
-        if (names.IsEmpty) return;
+        if (names.IsEmpty)
+            return;
         w.WriteStartArray("unknown");
-        foreach (var name in names) w.WriteStringValue(name);
+        foreach (var name in names)
+            w.WriteStringValue(name);
         w.WriteEndArray();
     }
 }

@@ -24,24 +24,40 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
     public static void MoveToHeader(IHeaderDictionary headers)
     {
         var offered = CommaList.Split(headers.SecWebSocketProtocol.ToString());
-        if (offered.FirstOrDefault(protocol => protocol.StartsWith(BearerPrefix, StringComparison.Ordinal)) is not { } bearer) return;
+        if (
+            offered.FirstOrDefault(protocol => protocol.StartsWith(BearerPrefix, StringComparison.Ordinal))
+            is not { } bearer
+        )
+            return;
         headers.SecWebSocketProtocol = string.Join(", ", offered.Remove(bearer));
         var encoded = bearer.AsSpan(BearerPrefix.Length);
-        if (Base64Url.IsValid(encoded) && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)) is var token && IsToken(token))
+        if (
+            Base64Url.IsValid(encoded)
+            && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)) is var token
+            && IsToken(token)
+        )
             headers.Authorization = $"Bearer {token}";
     }
 
     /// <summary>Signs in as if a connection's request were made again with a new token and nothing else. Null if that is rejected.</summary>
     public async Task<Credentials?> RenewAsync(HttpContext connection, string token)
     {
-        if (!IsToken(token)) return null;
+        if (!IsToken(token))
+            return null;
         await using var scope = services.CreateAsyncScope();
         var request = connection.Request;
         var context = new DefaultHttpContext
         {
             RequestServices = scope.ServiceProvider,
             Connection = { RemoteIpAddress = connection.Connection.RemoteIpAddress },
-            Request = { Method = HttpMethods.Get, Scheme = request.Scheme, Host = request.Host, PathBase = request.PathBase, Path = request.Path },
+            Request =
+            {
+                Method = HttpMethods.Get,
+                Scheme = request.Scheme,
+                Host = request.Host,
+                PathBase = request.PathBase,
+                Path = request.Path,
+            },
         };
         context.Request.RouteValues = request.RouteValues;
         context.Request.Headers.Authorization = $"Bearer {token}";
@@ -50,13 +66,16 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
         return context.Features.Get<Credentials>();
     }
 
-    private static bool IsToken(string token) => token.Length is > 0 and <= CharactersMax && token.All(c => c is > ' ' and <= '~');
+    private static bool IsToken(string token) =>
+        token.Length is > 0 and <= CharactersMax && token.All(c => c is > ' ' and <= '~');
 
     private static RequestDelegate SignInOf(IServiceProvider services, ClusterGatewayOptions options)
     {
         var app = new ApplicationBuilder(services);
-        if (services.GetService<IAuthenticationSchemeProvider>() is not null) app.UseAuthentication();
-        if (services.GetService<IAuthorizationPolicyProvider>() is not null) app.UseAuthorization();
+        if (services.GetService<IAuthenticationSchemeProvider>() is not null)
+            app.UseAuthentication();
+        if (services.GetService<IAuthorizationPolicyProvider>() is not null)
+            app.UseAuthorization();
         app.Run(context =>
         {
             context.Features.Set(Credentials.Of(context, options));

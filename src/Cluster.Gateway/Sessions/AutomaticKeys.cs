@@ -14,11 +14,18 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
         for (var attempt = 0; attempt < KeyRepository.AttemptsMax; attempt++)
         {
             var last = repository.LastNumber();
-            if (KeyRules.Equivalent(manager.GetAllKeys(), activationDate) is { } existing) return existing;
+            if (KeyRules.Equivalent(manager.GetAllKeys(), activationDate) is { } existing)
+                return existing;
             // Each key would be revoked from the start, and make every node create another.
             if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)
-                throw new InvalidOperationException($"All keys are revoked until {date:u}, which this node's clock has not reached.");
-            if (KeyRepository.TryStoreAfter(last, () => manager.CreateNewKey(activationDate, expirationDate)) is { } created) return created;
+                throw new InvalidOperationException(
+                    $"All keys are revoked until {date:u}, which this node's clock has not reached."
+                );
+            if (
+                KeyRepository.TryStoreAfter(last, () => manager.CreateNewKey(activationDate, expirationDate)) is
+                { } created
+            )
+                return created;
         }
         throw new IOException("No key was created, because other nodes were writing keys.");
     }
@@ -29,5 +36,6 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
 
     public void RevokeKey(Guid keyId, string? reason = null) => manager.RevokeKey(keyId, reason);
 
-    public void RevokeAllKeys(DateTimeOffset revocationDate, string? reason = null) => manager.RevokeAllKeys(revocationDate, reason);
+    public void RevokeAllKeys(DateTimeOffset revocationDate, string? reason = null) =>
+        manager.RevokeAllKeys(revocationDate, reason);
 }

@@ -29,5 +29,6 @@ public sealed class ClusterGatewayOptions
     public bool AllowsGuests { get; set; }
 
     /// <summary>Links to the application's own pages in the header of the control centre: each title with its URL, in this order.</summary>
-    public IDictionary<string, string> CentreLinks { get; } = new OrderedDictionary<string, string>(StringComparer.Ordinal);
+    public IDictionary<string, string> CentreLinks { get; } =
+        new OrderedDictionary<string, string>(StringComparer.Ordinal);
 }

@@ -34,9 +34,13 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     public static Credentials Of(HttpContext context, ClusterGatewayOptions options)
     {
         var principal = context.User;
-        var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc ?? ExpiryOf(principal);
-        var user = options.UserIdClaim is { } claim ? ValueOf(principal, claim) : principal.Identity?.Name ?? ValueOf(principal, "sub");
-        if (user is null || !ChatNames.IsUser(user)) return new(principal, expiry) { Fault = FaultOf(context, options) };
+        var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc
+            ?? ExpiryOf(principal);
+        var user = options.UserIdClaim is { } claim
+            ? ValueOf(principal, claim)
+            : principal.Identity?.Name ?? ValueOf(principal, "sub");
+        if (user is null || !ChatNames.IsUser(user))
+            return new(principal, expiry) { Fault = FaultOf(context, options) };
         var name = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
         var shown = name.Length > 0 && ValueOf(principal, name) is { } value ? DisplayNames.Clean(value) : "";
         return new(principal, expiry) { User = user, DisplayName = shown.Length == 0 || shown == user ? null : shown };
@@ -48,14 +52,16 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     public static Credentials Rejected(string fault) => new(new ClaimsPrincipal()) { Fault = fault };
 
     /// <summary>For a request that authentication or authorization has turned away. It never quotes the token.</summary>
-    public static string WhyRejected(HttpRequest request) => request.Headers.Authorization.Count > 0
-        ? "The access token was not accepted: it has expired, or is not for this server. Get a new one."
-        : "The request names no user of 1 to 64 characters; sign in first.";
+    public static string WhyRejected(HttpRequest request) =>
+        request.Headers.Authorization.Count > 0
+            ? "The access token was not accepted: it has expired, or is not for this server. Get a new one."
+            : "The request names no user of 1 to 64 characters; sign in first.";
 
-    private static string FaultOf(HttpContext context, ClusterGatewayOptions options) => context.User.Identity?.IsAuthenticated == true
-        ? $"The sign-in has no user id of 1 to 64 characters in '{options.UserIdClaim ?? "Identity.Name' or 'sub"}'; " +
-            "sign in with one, or set UserIdClaim in AddClusterGateway."
-        : WhyRejected(context.Request);
+    private static string FaultOf(HttpContext context, ClusterGatewayOptions options) =>
+        context.User.Identity?.IsAuthenticated == true
+            ? $"The sign-in has no user id of 1 to 64 characters in '{options.UserIdClaim ?? "Identity.Name' or 'sub"}'; "
+                + "sign in with one, or set UserIdClaim in AddClusterGateway."
+            : WhyRejected(context.Request);
 
     private static string? ValueOf(ClaimsPrincipal principal, string type)
     {
@@ -66,9 +72,13 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
             "email" => ClaimTypes.Email,
             _ => null,
         };
-        return (principal.FindFirst(type)
-            ?? principal.FindFirst(claim => claim.Properties.TryGetValue(ShortType, out var original) && original == type)
-            ?? principal.FindFirst(claim => claim.Type == mapped))?.Value;
+        return (
+            principal.FindFirst(type)
+            ?? principal.FindFirst(claim =>
+                claim.Properties.TryGetValue(ShortType, out var original) && original == type
+            )
+            ?? principal.FindFirst(claim => claim.Type == mapped)
+        )?.Value;
     }
 
     private static DateTimeOffset? ExpiryOf(ClaimsPrincipal user) =>

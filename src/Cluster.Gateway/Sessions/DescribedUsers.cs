@@ -17,7 +17,8 @@ internal sealed class DescribedUsers
             foreach (var user in users)
             {
                 _older.Remove(user);
-                if (!_recent.Add(user) || _recent.Count < Remembered) continue;
+                if (!_recent.Add(user) || _recent.Count < Remembered)
+                    continue;
                 _older = _recent;
                 _recent = [];
             }
@@ -29,7 +30,10 @@ internal sealed class DescribedUsers
     {
         lock (_lock)
         {
-            var candidates = changed.Count <= _recent.Count + _older.Count ? changed : _recent.Concat(_older).Where(changed.Contains);
+            var candidates =
+                changed.Count <= _recent.Count + _older.Count
+                    ? changed
+                    : _recent.Concat(_older).Where(changed.Contains);
             return [.. candidates.ToList().Where(user => _recent.Remove(user) || _older.Remove(user))];
         }
     }

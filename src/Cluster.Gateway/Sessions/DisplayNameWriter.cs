@@ -16,8 +16,14 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     /// <summary>Waits briefly, so that the name is there before the user's first message. If it fails, the next sign-in tries again.</summary>
     public async Task NoteAsync(Credentials credentials)
     {
-        if (credentials is not { User: { } user, DisplayName: { } name }) return;
-        if (_written.TryGetValue(user, out var last) && last.Name == name && time.GetElapsedTime(last.At) < s_rememberedFor) return;
+        if (credentials is not { User: { } user, DisplayName: { } name })
+            return;
+        if (
+            _written.TryGetValue(user, out var last)
+            && last.Name == name
+            && time.GetElapsedTime(last.At) < s_rememberedFor
+        )
+            return;
         await WriteAsync(user, name).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
@@ -28,11 +34,13 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
     {
         if (await host.Store.DisplayNamesAsync([user]).ConfigureAwait(false) is not [var stored] || stored.Name != name)
         {
-            if (!await host.Store.SetDisplayNameAsync(user, name).ConfigureAwait(false)) return;
+            if (!await host.Store.SetDisplayNameAsync(user, name).ConfigureAwait(false))
+                return;
             clients?.NotifyProfileChanged(user);
         }
 
-        if (_written.Count >= RememberedMax) _written.Clear();
+        if (_written.Count >= RememberedMax)
+            _written.Clear();
         _written[user] = (name, time.GetTimestamp());
     }
 }

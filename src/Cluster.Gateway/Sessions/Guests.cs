@@ -18,24 +18,44 @@ internal static class Guests
     private const int SecretCharactersMin = 16;
     private const int TagBytes = 8;
 
-    private static readonly Rejection s_notAllowed = new(nameof(RoomRefusal.NotAllowed), "A guest can only take part in the conference of their link.");
+    private static readonly Rejection s_notAllowed = new(
+        nameof(RoomRefusal.NotAllowed),
+        "A guest can only take part in the conference of their link."
+    );
 
     /// <summary>Reads <c>Bearer LINK.SECRET.NAME</c>. The guest's own secret makes their id, so no other holder of the link can take it.</summary>
     /// <param name="authorization">The request's header.</param>
     /// <param name="links">Null if no guests are admitted.</param>
     public static Credentials CredentialsOf(string authorization, GuestLinks? links)
     {
-        if (links is null) return Credentials.Rejected("This server admits no guests (AllowsGuests).");
-        if (authorization.Split(' ', '.') is not ["Bearer", var token, { Length: >= SecretCharactersMin } secret, var encoded]
-            || links.Open(token) is not { } link || !Base64Url.IsValid(encoded))
-            return Credentials.Rejected("This guest link is not valid. Check that it is complete, or ask a host for a new one.");
-        if (link.Expires <= links.Now) return Credentials.Rejected("This guest link has expired. Ask a host for a new one.");
-        if (ChatNames.TryForm(Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded))) is not { Length: <= NameCharactersMax } name)
-            return Credentials.Rejected($"A guest's name has 1 to {NameCharactersMax} characters and no control characters.");
+        if (links is null)
+            return Credentials.Rejected("This server admits no guests (AllowsGuests).");
+        if (
+            authorization.Split(' ', '.')
+                is not ["Bearer", var token, { Length: >= SecretCharactersMin } secret, var encoded]
+            || links.Open(token) is not { } link
+            || !Base64Url.IsValid(encoded)
+        )
+            return Credentials.Rejected(
+                "This guest link is not valid. Check that it is complete, or ask a host for a new one."
+            );
+        if (link.Expires <= links.Now)
+            return Credentials.Rejected("This guest link has expired. Ask a host for a new one.");
+        if (
+            ChatNames.TryForm(Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)))
+            is not { Length: <= NameCharactersMax } name
+        )
+            return Credentials.Rejected(
+                $"A guest's name has 1 to {NameCharactersMax} characters and no control characters."
+            );
 
-        var tag = Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes($"{secret}\n{link.Conference}\n{name}")).AsSpan(0, TagBytes));
+        var tag = Base64Url.EncodeToString(
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{secret}\n{link.Conference}\n{name}")).AsSpan(0, TagBytes)
+        );
         var user = $"{name} (guest {tag})";
-        var principal = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, user), new(ClaimTypes.Role, Role)], "guest link"));
+        var principal = new ClaimsPrincipal(
+            new ClaimsIdentity([new(ClaimTypes.Name, user), new(ClaimTypes.Role, Role)], "guest link")
+        );
         return new Credentials(principal, link.Expires) { User = user, Guest = link };
     }
 
@@ -43,11 +63,22 @@ internal static class Guests
     /// <param name="link">The guest's.</param>
     /// <param name="command">Its name in the protocol.</param>
     /// <param name="room">The key of the room that it names; null for none.</param>
-    public static Rejection? Check(GuestLink link, string command, string? room) => command switch
-    {
-        "ping" or "users" => null,
-        "join" or "leave" or "say" or "delete" or "history" or "do" or "state" or "publish" or "subscribe" or "answer" or "candidates" or "stop"
-            when room == ConferenceKey.Of(link.Conference) => null,
-        _ => s_notAllowed,
-    };
+    public static Rejection? Check(GuestLink link, string command, string? room) =>
+        command switch
+        {
+            "ping" or "users" => null,
+            "join"
+            or "leave"
+            or "say"
+            or "delete"
+            or "history"
+            or "do"
+            or "state"
+            or "publish"
+            or "subscribe"
+            or "answer"
+            or "candidates"
+            or "stop" when room == ConferenceKey.Of(link.Conference) => null,
+            _ => s_notAllowed,
+        };
 }

@@ -40,7 +40,8 @@ public interface IRoomPolicy
     /// <param name="user">The signed-in user.</param>
     /// <param name="room">The room or conference. Null asks whether the user may list the rooms that they administer.</param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
-    ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) => new(Authorizer.HasAdminRole(user));
+    ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
+        new(Authorizer.HasAdminRole(user));
 }
 
 /// <summary>The effects that <see cref="IRoomPolicy"/> checks. Leaving, blocking and deleting one's own message are always allowed.</summary>

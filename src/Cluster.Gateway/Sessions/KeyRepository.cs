@@ -32,44 +32,67 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         keys.XmlEncryptor = new NullXmlEncryptor(); // This class encrypts.
     }
 
-    public IReadOnlyCollection<XElement> GetAllElements() => Run(async (db, name) =>
-    {
-        var elements = new List<XElement>();
-        // Newest first, so that a rotation of the secret that is interrupted never keeps a key and loses its revocation.
-        var rows = await db.ReadAsync(row => (row.GetInt64(0), row.GetString(1)), $"SELECT number, data FROM {name} ORDER BY number DESC")
-            .ConfigureAwait(false);
-        foreach (var (number, data) in rows)
-        {
-            if (box.Value.Open(data) is not { } opened) continue; // Of a secret that is gone: its cookies are, too.
-            elements.Insert(0, XElement.Parse(opened.Text));
-            if (opened.IsCurrent) continue;
-            await db.RunAsync($"UPDATE {name} SET data = @data WHERE number = @number", ("number", number), ("data", box.Value.Close(opened.Text)))
-                .ConfigureAwait(false);
-        }
-        return elements;
-    });
+    public IReadOnlyCollection<XElement> GetAllElements() =>
+        Run(
+            async (db, name) =>
+            {
+                var elements = new List<XElement>();
+                // Newest first, so that a rotation of the secret that is interrupted never keeps a key and loses its revocation.
+                var rows = await db.ReadAsync(
+                        row => (row.GetInt64(0), row.GetString(1)),
+                        $"SELECT number, data FROM {name} ORDER BY number DESC"
+                    )
+                    .ConfigureAwait(false);
+                foreach (var (number, data) in rows)
+                {
+                    if (box.Value.Open(data) is not { } opened)
+                        continue; // Of a secret that is gone: its cookies are, too.
+                    elements.Insert(0, XElement.Parse(opened.Text));
+                    if (opened.IsCurrent)
+                        continue;
+                    await db.RunAsync(
+                            $"UPDATE {name} SET data = @data WHERE number = @number",
+                            ("number", number),
+                            ("data", box.Value.Close(opened.Text))
+                        )
+                        .ConfigureAwait(false);
+                }
+                return elements;
+            }
+        );
 
     /// <summary>Stores a key or a revocation, or throws.</summary>
     public void StoreElement(XElement element, string friendlyName)
     {
-        if (KeyRules.Fault(element, DateTimeOffset.UtcNow) is { } fault) throw new InvalidOperationException(fault);
+        if (KeyRules.Fault(element, DateTimeOffset.UtcNow) is { } fault)
+            throw new InvalidOperationException(fault);
         var onlyAfter = s_onlyAfter;
         var data = box.Value.Close(element.ToString(SaveOptions.DisableFormatting));
-        var isStored = Run(async (db, name) =>
-        {
-            for (var attempt = 0; attempt < (onlyAfter is null ? AttemptsMax : 1); attempt++)
+        var isStored = Run(
+            async (db, name) =>
             {
-                // Under a server's stricter default isolation, a taken number would be an error.
-                await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-                var last = onlyAfter ?? await db.CountAsync(LastNumberIn(name)).ConfigureAwait(false);
-                var added = await db.RunAsync($"INSERT INTO {name} VALUES(@number, @data) ON CONFLICT DO NOTHING", ("number", last + 1), ("data", data))
-                    .ConfigureAwait(false);
-                await transaction.CommitAsync().ConfigureAwait(false);
-                if (added == 1) return true;
+                for (var attempt = 0; attempt < (onlyAfter is null ? AttemptsMax : 1); attempt++)
+                {
+                    // Under a server's stricter default isolation, a taken number would be an error.
+                    await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+                    var last = onlyAfter ?? await db.CountAsync(LastNumberIn(name)).ConfigureAwait(false);
+                    var added = await db.RunAsync(
+                            $"INSERT INTO {name} VALUES(@number, @data) ON CONFLICT DO NOTHING",
+                            ("number", last + 1),
+                            ("data", data)
+                        )
+                        .ConfigureAwait(false);
+                    await transaction.CommitAsync().ConfigureAwait(false);
+                    if (added == 1)
+                        return true;
+                }
+                return false;
             }
-            return false;
-        });
-        if (!isStored) throw new NumberTakenException($"{friendlyName} was not stored, because other nodes were writing keys. Try again.");
+        );
+        if (!isStored)
+            throw new NumberTakenException(
+                $"{friendlyName} was not stored, because other nodes were writing keys. Try again."
+            );
     }
 
     /// <summary>Creates a key, unless anything was stored after the row <paramref name="last"/>; then it returns null.</summary>
@@ -92,11 +115,16 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
 
     /// <summary>The number of the newest row; 0 if there is none.</summary>
     /// <exception cref="IOException">The database is unavailable.</exception>
-    public Task<long> LastNumberAsync() => GuardAsync(async () =>
-    {
-        var reader = _reader ??= new StoreReader(store(), connectionsMax: 1);
-        return (await reader.ReadAsync(new StoreStatement(LastNumberIn(store().Table(table))), row => row.GetInt64(0)).ConfigureAwait(false))[0];
-    });
+    public Task<long> LastNumberAsync() =>
+        GuardAsync(async () =>
+        {
+            var reader = _reader ??= new StoreReader(store(), connectionsMax: 1);
+            return (
+                await reader
+                    .ReadAsync(new StoreStatement(LastNumberIn(store().Table(table))), row => row.GetInt64(0))
+                    .ConfigureAwait(false)
+            )[0];
+        });
 
     /// <inheritdoc cref="LastNumberAsync" />
     public long LastNumber() => LastNumberAsync().GetAwaiter().GetResult();
@@ -111,15 +139,23 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
-            throw new IOException(NotStarted() is { } advice ? $"The keys are in the cluster's database. {advice}" : cause.Message, cause);
+            throw new IOException(
+                NotStarted() is { } advice ? $"The keys are in the cluster's database. {advice}" : cause.Message,
+                cause
+            );
         }
     }
 
-    private T Run<T>(Func<StoreSession, string, Task<T>> work) => GuardAsync(async () =>
-    {
-        await using var db = await store().OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite).ConfigureAwait(false);
-        return await work(db, store().Table(table)).ConfigureAwait(false);
-    }).GetAwaiter().GetResult();
+    private T Run<T>(Func<StoreSession, string, Task<T>> work) =>
+        GuardAsync(async () =>
+            {
+                await using var db = await store()
+                    .OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)
+                    .ConfigureAwait(false);
+                return await work(db, store().Table(table)).ConfigureAwait(false);
+            })
+            .GetAwaiter()
+            .GetResult();
 
     private sealed class NumberTakenException(string message) : IOException(message);
 }

@@ -15,7 +15,10 @@ namespace ActorCluster.Gateway;
 internal sealed class OpenKinds(IServiceProvider services, ILogger log)
 {
     /// <summary>Also for a kind that does not exist or has no policy, so that a client cannot tell.</summary>
-    public static readonly Rejection NotAllowed = new(nameof(RoomRefusal.NotAllowed), "You may not do that with this entity.");
+    public static readonly Rejection NotAllowed = new(
+        nameof(RoomRefusal.NotAllowed),
+        "You may not do that with this entity."
+    );
 
     private readonly Lazy<FrozenDictionary<string, OpenKind>> _kinds = new(() => Load(services, log));
 
@@ -23,9 +26,14 @@ internal sealed class OpenKinds(IServiceProvider services, ILogger log)
 
     private static FrozenDictionary<string, OpenKind> Load(IServiceProvider services, ILogger log)
     {
-        if (services.GetService<EntityKindsFeature>() is not { } all) return FrozenDictionary<string, OpenKind>.Empty;
-        var policies = new ApplicationCalls(services, services.GetRequiredService<OptionsFeature>().Options.Limits.PolicyTimeout);
-        return all.Kinds.Select(kind => new OpenKind(kind, all, policies, log))
+        if (services.GetService<EntityKindsFeature>() is not { } all)
+            return FrozenDictionary<string, OpenKind>.Empty;
+        var policies = new ApplicationCalls(
+            services,
+            services.GetRequiredService<OptionsFeature>().Options.Limits.PolicyTimeout
+        );
+        return all
+            .Kinds.Select(kind => new OpenKind(kind, all, policies, log))
             .Where(open => ApplicationCalls.IsRegistered(services, open.PolicyType))
             .ToFrozenDictionary(open => open.Name, StringComparer.OrdinalIgnoreCase);
     }
@@ -34,7 +42,10 @@ internal sealed class OpenKinds(IServiceProvider services, ILogger log)
 /// <summary>One kind of entity for all clients of this node: its policy, its JSON and the way to its entities. Thread-safe.</summary>
 internal sealed partial class OpenKind(EntityKind kind, EntityKindsFeature all, ApplicationCalls policies, ILogger log)
 {
-    private static readonly Rejection s_unchecked = new(nameof(HostFailure.Unavailable), "Your permissions could not be checked; ask again.")
+    private static readonly Rejection s_unchecked = new(
+        nameof(HostFailure.Unavailable),
+        "Your permissions could not be checked; ask again."
+    )
     {
         RetryAfterMs = Failures.AnyPause,
     };
@@ -57,7 +68,10 @@ internal sealed partial class OpenKind(EntityKind kind, EntityKindsFeature all, 
     public Result<(NamedJson Written, object Command)> Read(NamedJson sent)
     {
         if (sent.Json.Length > EntityLimits.MessageBytes)
-            return new Rejection("DataTooLarge", $"data has {sent.Json.Length} bytes; the limit is {EntityLimits.MessageBytes}.");
+            return new Rejection(
+                "DataTooLarge",
+                $"data has {sent.Json.Length} bytes; the limit is {EntityLimits.MessageBytes}."
+            );
         try
         {
             return _types.ReadCommand(sent) is { } read
@@ -72,7 +86,11 @@ internal sealed partial class OpenKind(EntityKind kind, EntityKindsFeature all, 
 
     /// <inheritdoc cref="IClientKind.Upgraded" />
     public JsonItem Upgraded(JsonItem item) =>
-        _upgraded.GetOrAdd(item, static (stored, types) => stored with { Content = types.Upgraded(stored.Content) }, _types);
+        _upgraded.GetOrAdd(
+            item,
+            static (stored, types) => stored with { Content = types.Upgraded(stored.Content) },
+            _types
+        );
 
     /// <summary>Null if the policy allows it. A policy that fails does not.</summary>
     public Task<Rejection?> WhyNotSendAsync(Caller caller, string id, object command) =>
@@ -89,7 +107,11 @@ internal sealed partial class OpenKind(EntityKind kind, EntityKindsFeature all, 
         return new Rejection(nameof(HostFailure.Faulted), "The entity has failed. The server's log has the cause.");
     }
 
-    [LoggerMessage(3020, LogLevel.Error, "The policy of the kind {Kind} failed, so the request was rejected. Further failures are logged every 10 s.")]
+    [LoggerMessage(
+        3020,
+        LogLevel.Error,
+        "The policy of the kind {Kind} failed, so the request was rejected. Further failures are logged every 10 s."
+    )]
     private static partial void PolicyFailed(ILogger log, Exception cause, string kind);
 
     [LoggerMessage(3021, LogLevel.Debug, "Entity {Kind}/{Id} has failed for a client: {Reason}")]
@@ -103,7 +125,8 @@ internal sealed partial class OpenKind(EntityKind kind, EntityKindsFeature all, 
         }
         catch (Exception cause)
         {
-            if (policies.IsTimeToReport()) PolicyFailed(log, cause, Name);
+            if (policies.IsTimeToReport())
+                PolicyFailed(log, cause, Name);
             return s_unchecked;
         }
     }

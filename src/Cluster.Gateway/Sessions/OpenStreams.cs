@@ -38,8 +38,10 @@ internal sealed class OpenStreams
         var found = _open.Where(stream => matches(stream.Value.Credentials)).ToList();
         foreach (var (ending, stream) in found)
         {
-            if (isSignOut) stream.Subscriber.SignOut(stream.SignOut ?? (() => _ = ending.CancelAsync()));
-            else _ = ending.CancelAsync();
+            if (isSignOut)
+                stream.Subscriber.SignOut(stream.SignOut ?? (() => _ = ending.CancelAsync()));
+            else
+                _ = ending.CancelAsync();
         }
         return found.Count;
     }

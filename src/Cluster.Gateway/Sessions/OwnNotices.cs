@@ -24,7 +24,8 @@ internal sealed class OwnNotices
     {
         lock (this)
         {
-            if (_expected == 0 || now >= _until) return false;
+            if (_expected == 0 || now >= _until)
+                return false;
             _expected--;
             return true;
         }
@@ -33,6 +34,7 @@ internal sealed class OwnNotices
     /// <summary>A command has caused none after all. True if another's notice was dropped in its place.</summary>
     public bool Cancel(TimeSpan now)
     {
-        lock (this) return now < _until && !TryTake(now);
+        lock (this)
+            return now < _until && !TryTake(now);
     }
 }

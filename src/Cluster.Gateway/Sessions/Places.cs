@@ -15,7 +15,8 @@ internal sealed class Places(int perUser, int all)
         lock (_lock)
         {
             var own = _users.GetValueOrDefault(user);
-            if (own >= perUser || _taken >= all) return false;
+            if (own >= perUser || _taken >= all)
+                return false;
             _users[user] = own + 1;
             _taken++;
             return true;
@@ -27,7 +28,8 @@ internal sealed class Places(int perUser, int all)
         lock (_lock)
         {
             _taken--;
-            if (--_users[user] == 0) _users.Remove(user);
+            if (--_users[user] == 0)
+                _users.Remove(user);
         }
     }
 }

@@ -8,7 +8,12 @@ public abstract class RoomPolicy : IRoomPolicy
 {
     /// <summary>Decides about one effect of a request; a request may have several. Later versions may add wishes.</summary>
     /// <inheritdoc cref="IRoomPolicy.AuthorizeAsync" path="/*[not(self::summary)]" />
-    public abstract ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel);
+    public abstract ValueTask<string?> AuthorizeAsync(
+        ClaimsPrincipal user,
+        RoomWish wish,
+        string room,
+        CancellationToken cancel
+    );
 
     /// <inheritdoc />
     public virtual ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>

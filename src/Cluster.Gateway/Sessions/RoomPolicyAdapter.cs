@@ -15,30 +15,37 @@ internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
     /// <summary>Null if the application has registered no policy.</summary>
     public static Authorizer? AuthorizerOf(IServiceProvider services, IGatewayNode node)
     {
-        if (!ApplicationCalls.IsRegistered<IRoomPolicy>(services)) return null;
+        if (!ApplicationCalls.IsRegistered<IRoomPolicy>(services))
+            return null;
         return new Authorizer(
             new ApplicationCalls(services, services.GetRequiredService<OptionsFeature>().Options.Limits.PolicyTimeout),
             scope => new RoomPolicyAdapter(scope.GetRequiredService<IRoomPolicy>()),
             new SealedCursors(() => node.Secrets),
-            services.GetRequiredService<ILogger<IRoomPolicy>>());
+            services.GetRequiredService<ILogger<IRoomPolicy>>()
+        );
     }
 
-    public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomEffects effect, string room, CancellationToken cancel) =>
-        policy.AuthorizeAsync(user, WishOf(effect), room, cancel);
+    public ValueTask<string?> WhyNotAsync(
+        ClaimsPrincipal user,
+        RoomEffects effect,
+        string room,
+        CancellationToken cancel
+    ) => policy.AuthorizeAsync(user, WishOf(effect), room, cancel);
 
     public ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
         policy.IsAdminAsync(user, room, cancel);
 
-    private static RoomWish WishOf(RoomEffects effect) => effect switch
-    {
-        RoomEffects.Create => RoomWish.Create,
-        RoomEffects.Join => RoomWish.Join,
-        RoomEffects.Speak => RoomWish.Speak,
-        RoomEffects.Invite => RoomWish.Invite,
-        RoomEffects.Moderate => RoomWish.Moderate,
-        RoomEffects.Search => RoomWish.Search,
-        RoomEffects.List => RoomWish.List,
-        RoomEffects.Read => RoomWish.Read,
-        _ => throw new UnreachableException($"{effect} is not one effect."),
-    };
+    private static RoomWish WishOf(RoomEffects effect) =>
+        effect switch
+        {
+            RoomEffects.Create => RoomWish.Create,
+            RoomEffects.Join => RoomWish.Join,
+            RoomEffects.Speak => RoomWish.Speak,
+            RoomEffects.Invite => RoomWish.Invite,
+            RoomEffects.Moderate => RoomWish.Moderate,
+            RoomEffects.Search => RoomWish.Search,
+            RoomEffects.List => RoomWish.List,
+            RoomEffects.Read => RoomWish.Read,
+            _ => throw new UnreachableException($"{effect} is not one effect."),
+        };
 }

@@ -11,13 +11,16 @@ internal sealed class SealedCursors(Func<ImmutableArray<string>> secrets) : ICur
     private const string Prefix = " sealed:";
     private const int BytesMin = 28;
 
-    private readonly Lazy<SecretBox> _box = new(() => new SecretBox(string.Join(',', secrets()), "actorcluster list cursor v1"));
+    private readonly Lazy<SecretBox> _box = new(() =>
+        new SecretBox(string.Join(',', secrets()), "actorcluster list cursor v1")
+    );
 
     public string Seal(string position) => Prefix + _box.Value.Close(position);
 
     public string? Open(string cursor)
     {
-        if (!cursor.StartsWith(Prefix, StringComparison.Ordinal)) return cursor;
+        if (!cursor.StartsWith(Prefix, StringComparison.Ordinal))
+            return cursor;
         var text = cursor[Prefix.Length..];
         return Base64.IsValid(text, out var bytes) && bytes >= BytesMin ? _box.Value.Open(text)?.Text : null;
     }

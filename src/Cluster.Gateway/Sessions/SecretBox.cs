@@ -14,7 +14,9 @@ internal sealed class SecretBox(string secrets, string purpose)
     private const int TagBytes = 16;
 
     /// <summary>Takes a tenth of a second a secret, so not before it is needed.</summary>
-    private readonly Lazy<byte[][]> _keys = new(() => [.. CommaList.Split(secrets).Select(secret => KeyOf(secret, purpose))]);
+    private readonly Lazy<byte[][]> _keys = new(() =>
+        [.. CommaList.Split(secrets).Select(secret => KeyOf(secret, purpose))]
+    );
 
     public string Close(string text)
     {
@@ -22,7 +24,12 @@ internal sealed class SecretBox(string secrets, string purpose)
         var closed = new byte[NonceBytes + TagBytes + plain.Length];
         RandomNumberGenerator.Fill(closed.AsSpan(0, NonceBytes));
         using var cipher = new AesGcm(_keys.Value[0], TagBytes);
-        cipher.Encrypt(closed.AsSpan(0, NonceBytes), plain, closed.AsSpan(NonceBytes + TagBytes), closed.AsSpan(NonceBytes, TagBytes));
+        cipher.Encrypt(
+            closed.AsSpan(0, NonceBytes),
+            plain,
+            closed.AsSpan(NonceBytes + TagBytes),
+            closed.AsSpan(NonceBytes, TagBytes)
+        );
         return Convert.ToBase64String(closed);
     }
 
@@ -36,7 +43,12 @@ internal sealed class SecretBox(string secrets, string purpose)
             using var cipher = new AesGcm(_keys.Value[i], TagBytes);
             try
             {
-                cipher.Decrypt(closed.AsSpan(0, NonceBytes), closed.AsSpan(NonceBytes + TagBytes), closed.AsSpan(NonceBytes, TagBytes), plain);
+                cipher.Decrypt(
+                    closed.AsSpan(0, NonceBytes),
+                    closed.AsSpan(NonceBytes + TagBytes),
+                    closed.AsSpan(NonceBytes, TagBytes),
+                    plain
+                );
                 return (Encoding.UTF8.GetString(plain), i == 0);
             }
             catch (AuthenticationTagMismatchException) { } // Another secret's.

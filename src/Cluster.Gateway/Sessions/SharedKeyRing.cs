@@ -16,7 +16,9 @@ namespace ActorCluster.Gateway;
 /// <param name="manager">Tells of changes that this node makes.</param>
 /// <param name="read">Reads a new ring by the framework's rules, which may create a key.</param>
 internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manager, Func<IKeyRing> read)
-    : IKeyRingProvider, IDisposable, IAsyncDisposable
+    : IKeyRingProvider,
+        IDisposable,
+        IAsyncDisposable
 {
     /// <summary>A load may have begun before the change, and the next may create a key.</summary>
     private const int LoadsMax = 3;
@@ -43,17 +45,24 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     public static void AddTo(IServiceCollection services)
     {
         // It would read the keys at the start, when the database may not be there yet. The first request does as well.
-        if (Registered("DataProtectionHostedService") is { } early) services.Remove(early);
-        if (Registered("KeyRingProvider") is not { ImplementationType: { } stock } cache) return;
+        if (Registered("DataProtectionHostedService") is { } early)
+            services.Remove(early);
+        if (Registered("KeyRingProvider") is not { ImplementationType: { } stock } cache)
+            return;
         services.Remove(cache);
         services.AddSingleton(provider =>
         {
             var manager = provider.GetRequiredService<IKeyManager>();
-            return provider.GetRequiredService<IOptions<KeyManagementOptions>>().Value.XmlRepository is KeyRepository repository
-                ? new SharedKeyRing(repository, manager, () => Stock(new AutomaticKeys(manager, repository)).GetCurrentKeyRing())
+            return
+                provider.GetRequiredService<IOptions<KeyManagementOptions>>().Value.XmlRepository
+                    is KeyRepository repository
+                ? new SharedKeyRing(repository, manager, () =>
+                    Stock(new AutomaticKeys(manager, repository)).GetCurrentKeyRing()
+                )
                 : Stock(manager);
 
-            IKeyRingProvider Stock(IKeyManager keys) => (IKeyRingProvider)ActivatorUtilities.CreateInstance(provider, stock, keys);
+            IKeyRingProvider Stock(IKeyManager keys) =>
+                (IKeyRingProvider)ActivatorUtilities.CreateInstance(provider, stock, keys);
         });
 
         ServiceDescriptor? Registered(string type) =>
@@ -71,14 +80,16 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     {
         _clock.Dispose();
         Task running;
-        lock (_gate) running = Task.WhenAll(_lookUp, _watching ?? Task.CompletedTask, _loading ?? Task.CompletedTask);
+        lock (_gate)
+            running = Task.WhenAll(_lookUp, _watching ?? Task.CompletedTask, _loading ?? Task.CompletedTask);
         await running.WaitAsync(s_lookUpWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private Ring Current()
     {
         var ring = _ring ?? LoadAsync().GetAwaiter().GetResult();
-        for (var loads = 0; ring.IsOutdated && loads < LoadsMax; loads++) ring = LoadAsync().GetAwaiter().GetResult();
+        for (var loads = 0; ring.IsOutdated && loads < LoadsMax; loads++)
+            ring = LoadAsync().GetAwaiter().GetResult();
         return ring;
     }
 
@@ -87,7 +98,8 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     {
         lock (_gate)
         {
-            if (_loading is { IsCompleted: false }) return _loading;
+            if (_loading is { IsCompleted: false })
+                return _loading;
             using var detached = ExecutionContext.SuppressFlow(); // The watch must not keep the first request alive.
             _watching ??= Task.Run(WatchAsync);
             return _loading = Task.Run(async () =>
@@ -106,8 +118,10 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         while (await _clock.WaitForNextTickAsync().ConfigureAwait(false))
         {
             await CheckAsync().ConfigureAwait(false);
-            if (_isUnavailable || _ring is not { } ring) continue;
-            if ((!ring.IsOutdated || ring == replaced) && Stopwatch.GetElapsedTime(reloadedAt) < s_reloadEvery) continue;
+            if (_isUnavailable || _ring is not { } ring)
+                continue;
+            if ((!ring.IsOutdated || ring == replaced) && Stopwatch.GetElapsedTime(reloadedAt) < s_reloadEvery)
+                continue;
             replaced = ring; // If this fails, requests try again.
             reloadedAt = Stopwatch.GetTimestamp();
             await ((Task)LoadAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The framework logs the cause.
@@ -116,10 +130,12 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
 
     private async Task CheckAsync()
     {
-        if (_ring is not { } ring) return;
+        if (_ring is not { } ring)
+            return;
         try
         {
-            if (await repository.LastNumberAsync().ConfigureAwait(false) != ring.LastNumber) ring.Outdate();
+            if (await repository.LastNumberAsync().ConfigureAwait(false) != ring.LastNumber)
+                ring.Outdate();
             _isUnavailable = false;
         }
         catch (Exception)
@@ -131,7 +147,8 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
     /// <summary>The ring after a look at the database, for a key that another node may have created a moment ago.</summary>
     private Ring LookUp()
     {
-        if (_isUnavailable) return Current();
+        if (_isUnavailable)
+            return Current();
         Task lookUp;
         TimeSpan left;
         lock (_gate)
@@ -145,11 +162,13 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
             left = s_lookUpWithin - Stopwatch.GetElapsedTime(_lookedUpAt);
         }
         // Counted from the query's start, so that a silent database does not block a thread for each further request.
-        if (left > TimeSpan.Zero) lookUp.Wait(left);
+        if (left > TimeSpan.Zero)
+            lookUp.Wait(left);
         return Current();
     }
 
-    private sealed class Ring(SharedKeyRing owner, IKeyRing keys, long lastNumber, CancellationToken changedHere) : IKeyRing
+    private sealed class Ring(SharedKeyRing owner, IKeyRing keys, long lastNumber, CancellationToken changedHere)
+        : IKeyRing
     {
         private readonly IKeyRing _keys = keys;
         private volatile bool _isChangedElsewhere;
@@ -165,6 +184,7 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         public void Outdate() => _isChangedElsewhere = true;
 
         public IAuthenticatedEncryptor? GetAuthenticatedEncryptorByKeyId(Guid keyId, out bool isRevoked) =>
-            _keys.GetAuthenticatedEncryptorByKeyId(keyId, out isRevoked) ?? owner.LookUp()._keys.GetAuthenticatedEncryptorByKeyId(keyId, out isRevoked);
+            _keys.GetAuthenticatedEncryptorByKeyId(keyId, out isRevoked)
+            ?? owner.LookUp()._keys.GetAuthenticatedEncryptorByKeyId(keyId, out isRevoked);
     }
 }

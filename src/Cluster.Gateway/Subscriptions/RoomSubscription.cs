@@ -28,7 +28,8 @@ internal enum ReadOutcome
 /// <param name="key">The room's key.</param>
 /// <param name="room">The room as the client calls it.</param>
 /// <param name="start">From <see cref="Subscriber.FindStartAsync"/>, or from the reply to a join.</param>
-internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start) : IRoomSubscriber
+internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start)
+    : IRoomSubscriber
 {
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
@@ -75,8 +76,10 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         Interlocked.Exchange(ref _relay, subscriber.Relays.Follow(key, this));
 
         // It may have been closed before its relay was known. Whoever comes last takes it off, or the relay would call it for ever.
-        if (_isClosed) Close();
-        else Wake();
+        if (_isClosed)
+            Close();
+        else
+            Wake();
     }
 
     /// <summary>Call it under no lock. A second call is harmless.</summary>
@@ -115,11 +118,14 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
     public async ValueTask<ReadOutcome> ReadAsync(List<RoomItem> into, int max)
     {
-        if (Relay is not { } relay) return ReadOutcome.Current;
-        var outcome = relay.TryRead(After, into, max, out var last) || last is null
-            ? ReadOutcome.Current
-            : await ReadJournalAsync(relay, last.Value, into, max).ConfigureAwait(false);
-        if (Relay is null) into.Clear(); // They may be newer than a recheck that has begun meanwhile.
+        if (Relay is not { } relay)
+            return ReadOutcome.Current;
+        var outcome =
+            relay.TryRead(After, into, max, out var last) || last is null
+                ? ReadOutcome.Current
+                : await ReadJournalAsync(relay, last.Value, into, max).ConfigureAwait(false);
+        if (Relay is null)
+            into.Clear(); // They may be newer than a recheck that has begun meanwhile.
         return outcome;
     }
 
@@ -127,32 +133,42 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public RoomItem Take(RoomItem item)
     {
         After = item.Seq;
-        if (_growth is not null && Relay is { Drafts.IsEmpty: true }) _growth = null;
+        if (_growth is not null && Relay is { Drafts.IsEmpty: true })
+            _growth = null;
 
         // Clients of every release reconnect their media after a placed item.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
-            ? item with { Event = new ConferenceEvent.Placed(moved.Server), Encoded = null }
+            ? item with
+            {
+                Event = new ConferenceEvent.Placed(moved.Server),
+                Encoded = null,
+            }
             : Access.Shown(item);
     }
 
     /// <summary>What the open messages have gained. Call it after the items that were read are sent, and send each at once.</summary>
     public IEnumerable<Growth> TakeGrowth()
     {
-        if (Relay?.Drafts is not { IsEmpty: false } drafts) yield break;
-        if (_growth?.Since != Access.Since) _growth = (Access.Since, new GrowthCursor());
+        if (Relay?.Drafts is not { IsEmpty: false } drafts)
+            yield break;
+        if (_growth?.Since != Access.Since)
+            _growth = (Access.Since, new GrowthCursor());
         var shown = _growth.Value.Cursor;
         shown.KeepOnly(drafts);
-        if (RelayOfMember is null) yield break;
+        if (RelayOfMember is null)
+            yield break;
         foreach (var (of, (draft, head)) in drafts)
         {
-            if (Relay is not null && of >= Access.From && head <= After && shown.Advance(of, draft.Text) is { } growth) yield return growth;
+            if (Relay is not null && of >= Access.From && head <= After && shown.Advance(of, draft.Text) is { } growth)
+                yield return growth;
         }
     }
 
     /// <summary>In place of <see cref="Take"/>: adds an item to <see cref="Held"/> if it is about another member of an audience.</summary>
     public bool TryHold(RoomItem item, TimeSpan now)
     {
-        if (!item.Event.IsOfAudience || item.Event.User == User) return false;
+        if (!item.Event.IsOfAudience || item.Event.User == User)
+            return false;
         Held = (Held ?? new AudienceDigest(item.Seq, now)).With(item);
         After = item.Seq;
         return true;
@@ -170,13 +186,14 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     public bool EndsWith(RoomItem item) => Access.EndsWith(item, User);
 
     /// <summary>What the client is told when this event has ended the membership.</summary>
-    public Rejection ReasonOf(RoomEvent? last) => last switch
-    {
-        LeftEvent { IsReplaced: true } => Rejections.OtherDevice(room),
-        ConferenceEvent.Did { Act: ConferenceAct.End } => Rejections.Of(RoomRefusal.Ended, room),
-        ConferenceEvent.Did or ManagedEvent => Rejections.Of(RoomRefusal.Removed, room),
-        _ => new(nameof(RoomRefusal.NotInRoom), $"You left {RoomKey.Describe(room)} on another connection."),
-    };
+    public Rejection ReasonOf(RoomEvent? last) =>
+        last switch
+        {
+            LeftEvent { IsReplaced: true } => Rejections.OtherDevice(room),
+            ConferenceEvent.Did { Act: ConferenceAct.End } => Rejections.Of(RoomRefusal.Ended, room),
+            ConferenceEvent.Did or ManagedEvent => Rejections.Of(RoomRefusal.Removed, room),
+            _ => new(nameof(RoomRefusal.NotInRoom), $"You left {RoomKey.Describe(room)} on another connection."),
+        };
 
     /// <inheritdoc />
     public abstract void RoomChanged(RoomRelay relay);
@@ -206,9 +223,11 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     private async Task<ReadOutcome> ReadJournalAsync(RoomRelay relay, long last, List<RoomItem> into, int max)
     {
         var rows = await relay.ReadAsync(After, max).ConfigureAwait(false);
-        if (rows is null || relay.IsOutdated) return ReadOutcome.Unavailable;
+        if (rows is null || relay.IsOutdated)
+            return ReadOutcome.Unavailable;
         var expiredUpTo = rows.Count == 0 ? last : Math.Min(last, rows[0].Seq - 1);
-        if (expiredUpTo > After) return await SkipAsync(expiredUpTo).ConfigureAwait(false);
+        if (expiredUpTo > After)
+            return await SkipAsync(expiredUpTo).ConfigureAwait(false);
         into.AddRange(rows.TakeWhile((item, i) => item.Seq == After + 1 + i && item.Seq <= last));
         return ReadOutcome.Behind;
     }

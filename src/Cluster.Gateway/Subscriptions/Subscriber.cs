@@ -41,9 +41,11 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     {
         var rechecks = Rechecks;
         var (standing, rejection) = await MembershipAsync(room).ConfigureAwait(false);
-        if (rejection is not null) return rejection;
+        if (rejection is not null)
+            return rejection;
         var access = RoomAccess.Of(standing);
-        if (!access.IsMember) return Rejections.Of(RoomRefusal.NotInRoom, room);
+        if (!access.IsMember)
+            return Rejections.Of(RoomRefusal.NotInRoom, room);
 
         var claimed = from.After switch
         {
@@ -54,12 +56,14 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         var shared = await Relays.SharedAsync(room, claimed, from.At, standing.Bounds).ConfigureAwait(false);
         var readable = access.Clamp(shared);
         var after = from.Newest < 0 ? readable : Math.Max(readable, standing.Head - from.Newest);
-        return Result.Of(new StreamStart(access, after, rechecks)
-        {
-            At = after == from.After ? from.At : standing.TimeOf(after),
-            Rewind = shared < claimed ? new StreamPosition(shared, standing.TimeOf(shared)) : null,
-            Skips = after > readable,
-        });
+        return Result.Of(
+            new StreamStart(access, after, rechecks)
+            {
+                At = after == from.After ? from.At : standing.TimeOf(after),
+                Rewind = shared < claimed ? new StreamPosition(shared, standing.TimeOf(shared)) : null,
+                Skips = after > readable,
+            }
+        );
     }
 
     /// <summary>What a room says of the user, if the policy lets them read it.</summary>
@@ -71,12 +75,16 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     public async Task<int> RecheckAsync()
     {
         var open = BeginRecheck();
-        foreach (var subscription in open) subscription.Suspend();
+        foreach (var subscription in open)
+            subscription.Suspend();
         var ended = new ConcurrentBag<string>();
-        await Parallel.ForEachAsync(open, s_rechecksAtOnce, async (subscription, _) =>
-        {
-            if (!await subscription.RecheckAsync().ConfigureAwait(false)) ended.Add(subscription.Key);
-        }).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(open, s_rechecksAtOnce, async (subscription, _) =>
+            {
+                if (!await subscription.RecheckAsync().ConfigureAwait(false))
+                    ended.Add(subscription.Key);
+            })
+            .ConfigureAwait(false);
         return ended.Distinct().Count();
     }
 
@@ -89,11 +97,16 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         _caller = renewed;
         try
         {
-            await Parallel.ForEachAsync(BeginRecheck(), s_rechecksAtOnce, async (subscription, _) =>
-            {
-                var rejection = await services.Dispatcher.AuthorizeAsync(renewed, RoomEffects.Read, subscription.Key).ConfigureAwait(false);
-                if (rejection is not null) await subscription.RevokeAsync(rejection).ConfigureAwait(false);
-            }).ConfigureAwait(false);
+            await Parallel
+                .ForEachAsync(BeginRecheck(), s_rechecksAtOnce, async (subscription, _) =>
+                {
+                    var rejection = await services
+                        .Dispatcher.AuthorizeAsync(renewed, RoomEffects.Read, subscription.Key)
+                        .ConfigureAwait(false);
+                    if (rejection is not null)
+                        await subscription.RevokeAsync(rejection).ConfigureAwait(false);
+                })
+                .ConfigureAwait(false);
         }
         catch (HostException)
         {
@@ -106,9 +119,11 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     public void SignOut(Action disconnect)
     {
         List<string> conferences;
-        lock (_open) conferences = [.. _open.Select(subscription => subscription.Key).Where(ConferenceKey.Is).Distinct()];
+        lock (_open)
+            conferences = [.. _open.Select(subscription => subscription.Key).Where(ConferenceKey.Is).Distinct()];
         disconnect();
-        if (!OnlyWatches) conferences.ForEach(conference => _ = LeaveAsync(conference));
+        if (!OnlyWatches)
+            conferences.ForEach(conference => _ = LeaveAsync(conference));
     }
 
     /// <summary>False if a recheck has begun since the policy was asked, and so has missed this subscription.</summary>
@@ -123,7 +138,8 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 
     internal void Remove(RoomSubscription subscription)
     {
-        lock (_open) _open.Remove(subscription);
+        lock (_open)
+            _open.Remove(subscription);
     }
 
     /// <summary>Null if the policy allows it. A policy that fails does not.</summary>
@@ -156,7 +172,8 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <summary>Returns the subscriptions to ask about. Those that are opening ask again by themselves.</summary>
     private RoomSubscription[] BeginRecheck()
     {
-        if (services.Dispatcher.Authorizer is null) return [];
+        if (services.Dispatcher.Authorizer is null)
+            return [];
         lock (_open)
         {
             _rechecks++;

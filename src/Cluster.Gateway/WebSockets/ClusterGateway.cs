@@ -37,8 +37,16 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private int _hasWarnedOfHosts;
 
     public ClusterGateway(
-        IChatHost host, IGatewayNode node, IServiceProvider services, IOptions<ClusterGatewayOptions> options, ILogger<ClusterGateway> log,
-        TimeProvider? time = null, IMediaCalls? media = null, IRoomFiles? files = null, Meters? meters = null)
+        IChatHost host,
+        IGatewayNode node,
+        IServiceProvider services,
+        IOptions<ClusterGatewayOptions> options,
+        ILogger<ClusterGateway> log,
+        TimeProvider? time = null,
+        IMediaCalls? media = null,
+        IRoomFiles? files = null,
+        Meters? meters = null
+    )
     {
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
         meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
@@ -46,7 +54,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         host.RoomsChanged += TellOfRooms;
         host.MarkedRead += TellOfRead;
         (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
-        if (files is not null) Files = new FileDesk(host, files, () => node.Secrets, _time);
+        if (files is not null)
+            Files = new FileDesk(host, files, () => node.Secrets, _time);
         _rooms = new RoomRelays(host, log.RoomsUnreadable);
         host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
         Tokens = new SessionToken(() => node.Secrets);
@@ -56,9 +65,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         host.UserErased += user =>
         {
             DisplayNames.Forget(user);
-            foreach (var (session, _) in _sessions) session.Names.Erased(user);
+            foreach (var (session, _) in _sessions)
+                session.Names.Erased(user);
             ProfilesChanged(new HashSet<string> { user });
-            foreach (var session in _byUser.Of(user)) session.EntityStreams?.EndAll(OpenKinds.NotAllowed);
+            foreach (var session in _byUser.Of(user))
+                session.EntityStreams?.EndAll(OpenKinds.NotAllowed);
         };
         Dispatcher = new CommandDispatcher(host)
         {
@@ -101,7 +112,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public string NotServing => $"Node {NodeName} cannot serve now; try the next host.";
 
-    public string Full => $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
+    public string Full =>
+        $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
 
     /// <summary>For all clients of this node, so that they share its rate limits.</summary>
     public CommandDispatcher Dispatcher { get; }
@@ -128,8 +140,10 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <param name="host">The request's Host header.</param>
     public bool MayConnectFrom(string origin, string host)
     {
-        if (origin.Length == 0) return true;
-        if (!Uri.TryCreate(origin, UriKind.Absolute, out var page)) return false;
+        if (origin.Length == 0)
+            return true;
+        if (!Uri.TryCreate(origin, UriKind.Absolute, out var page))
+            return false;
         return page.Authority.Equals(host, StringComparison.OrdinalIgnoreCase)
             || _node.Origins.Any(known => IsSame(page, known))
             || _node.PageUrls.Any(known => IsSame(page, known));
@@ -138,7 +152,8 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     /// <summary>Takes a place for a connection, to be given back with <see cref="Leave"/>; false when there is none.</summary>
     public bool TryEnter()
     {
-        if (Interlocked.Increment(ref _connections) <= ConnectionsMax) return true;
+        if (Interlocked.Increment(ref _connections) <= ConnectionsMax)
+            return true;
         Leave();
         return false;
     }
@@ -161,15 +176,20 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         }
         if (credentials.ExpiresAt <= UtcNow)
         {
-            await SayByeAsync(socket, "Expired", "The sign-in has expired; connect again with new credentials.").ConfigureAwait(false);
+            await SayByeAsync(socket, "Expired", "The sign-in has expired; connect again with new credentials.")
+                .ConfigureAwait(false);
             return;
         }
 
         await DisplayNames.NoteAsync(credentials).ConfigureAwait(false);
-        var session = new GatewaySession(this, socket, handshake, _log) { CameByListenUrl = CameByListenUrl(handshake) };
+        var session = new GatewaySession(this, socket, handshake, _log)
+        {
+            CameByListenUrl = CameByListenUrl(handshake),
+        };
         _sessions[session] = 0;
         _byUser.Add(session);
-        if (_isStopped) await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
+        if (_isStopped)
+            await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
         await session.RunAsync().ConfigureAwait(false);
     }
 
@@ -182,7 +202,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             older = known;
             return session;
         });
-        if (older is not null) _ = older.GoAwayAsync(ServerFrames.Bye("BadToken", "Another connection uses this session's token; connect again without it."), GoAwayLimit);
+        if (older is not null)
+            _ = older.GoAwayAsync(
+                ServerFrames.Bye("BadToken", "Another connection uses this session's token; connect again without it."),
+                GoAwayLimit
+            );
     }
 
     public void Ended(GatewaySession session, ClientId client)
@@ -194,42 +218,56 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     /// <summary>Where a client may connect, in fail-over order; those of equal rank by age.</summary>
     public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
-    [
-        .. _host.Nodes.Select(node => session.CameByListenUrl && node.Url.Length == 0 ? node with { Url = node.ListenUrl } : node)
-            .Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName)).OrderBy(node => _node.Affinity switch
-        {
-            Affinity.User => HostRanks.For(node.Name, session.User),
-            Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
-            Affinity.None => HostRanks.For(node.Name, session.SignIn.Client.ToString()),
-            _ => HostRanks.InList(node.Name, _node.HostOrder),
-        }),
-    ];
+        [
+            .. _host
+                .Nodes.Select(node =>
+                    session.CameByListenUrl && node.Url.Length == 0 ? node with { Url = node.ListenUrl } : node
+                )
+                .Where(node => node.Url.Length > 0 && (withSelf || node.Name != NodeName))
+                .OrderBy(node =>
+                    _node.Affinity switch
+                    {
+                        Affinity.User => HostRanks.For(node.Name, session.User),
+                        Affinity.Ip => HostRanks.For(node.Name, $"{session.From?.MapToIPv6()}"),
+                        Affinity.None => HostRanks.For(node.Name, session.SignIn.Client.ToString()),
+                        _ => HostRanks.InList(node.Name, _node.HostOrder),
+                    }
+                ),
+        ];
 
     public int Disconnect(string user, string? session)
     {
-        var found = _byUser.Of(user).Where(open => session is null || open.SignIn.Credentials.Session == session).ToList();
+        var found = _byUser
+            .Of(user)
+            .Where(open => session is null || open.SignIn.Credentials.Session == session)
+            .ToList();
         found.ForEach(open => open.SignOut());
-        return found.Count + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
+        return found.Count
+            + Streams.End(open => open.User == user && (session is null || open.Session == session), isSignOut: true);
     }
 
     public async Task<int> RecheckAsync(string user)
     {
         var subscribers = _byUser.Of(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
         var ofRooms = subscribers.Select(subscriber => subscriber.RecheckAsync());
-        var ofEntities = _byUser.Of(user).Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
+        var ofEntities = _byUser
+            .Of(user)
+            .Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
         return (await Task.WhenAll(ofRooms.Concat(ofEntities)).ConfigureAwait(false)).Sum();
     }
 
     public void ProfilesChanged(IReadOnlySet<string> users)
     {
-        foreach (var (session, _) in _sessions) session.Notifications.ProfilesChanged(users);
+        foreach (var (session, _) in _sessions)
+            session.Notifications.ProfilesChanged(users);
     }
 
     public async Task StopAsync(string reason)
     {
         _isStopped = true;
         Streams.End(_ => true);
-        if (Files is not null) await Files.Transfers.StopAsync().ConfigureAwait(false);
+        if (Files is not null)
+            await Files.Transfers.StopAsync().ConfigureAwait(false);
         await Task.WhenAll(_sessions.Keys.Select(s => SendAwayAsync(s, reason))).ConfigureAwait(false);
         _rooms.Dispose();
     }
@@ -246,32 +284,55 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     /// <summary>Same host and port; localhost has several names.</summary>
     private static bool IsSame(Uri page, string url) =>
-        Uri.TryCreate(url, UriKind.Absolute, out var known) && page.Port == known.Port && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
+        Uri.TryCreate(url, UriKind.Absolute, out var known)
+        && page.Port == known.Port
+        && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
     /// <summary>An address that nobody has configured may be one behind a proxy, so only clients that came by it learn of the others.</summary>
     private bool CameByListenUrl(Handshake handshake)
     {
         var (request, nodes) = (handshake.Context.Request, _host.Nodes);
-        if (nodes.FirstOrDefault(node => node.Name == NodeName) is not { Url: "" } self || !handshake.IsDirect) return false;
-        if (Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used) && IsSame(used, self.ListenUrl)) return true;
-        if (nodes.Length > 1 && nodes.All(node => node.Url.Length == 0) && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0) _log.NoFailOver();
+        if (nodes.FirstOrDefault(node => node.Name == NodeName) is not { Url: "" } self || !handshake.IsDirect)
+            return false;
+        if (
+            Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used)
+            && IsSame(used, self.ListenUrl)
+        )
+            return true;
+        if (
+            nodes.Length > 1
+            && nodes.All(node => node.Url.Length == 0)
+            && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0
+        )
+            _log.NoFailOver();
         return false;
     }
 
-    private Task SendAwayAsync(GatewaySession session, string reason) => session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);
+    private Task SendAwayAsync(GatewaySession session, string reason) =>
+        session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);
 
     private void Tick()
     {
         var now = Now;
-        var unfit = _node.IsStranded ? "This node cannot reach the database or other nodes." : _node.IsBackEnd ? "This node is a back end now." : null;
+        var unfit =
+            _node.IsStranded ? "This node cannot reach the database or other nodes."
+            : _node.IsBackEnd ? "This node is a back end now."
+            : null;
         var utcNow = UtcNow;
         var spreadMs = SpreadMs; // Once: counting the sessions takes all locks of their dictionary.
         Streams.End(open => unfit is not null || open.ExpiresAt <= utcNow);
         foreach (var (session, _) in _sessions)
         {
-            if (unfit is not null) _ = SendAwayAsync(session, unfit);
-            try { session.Tick(now, spreadMs); }
-            catch (Exception cause) { _log.SessionFailed(cause, session.User); } // On a timer's thread it would end the process, and with it everybody's session.
+            if (unfit is not null)
+                _ = SendAwayAsync(session, unfit);
+            try
+            {
+                session.Tick(now, spreadMs);
+            }
+            catch (Exception cause)
+            {
+                _log.SessionFailed(cause, session.User);
+            } // On a timer's thread it would end the process, and with it everybody's session.
         }
     }
 
@@ -280,17 +341,23 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     {
         Streams.End(_ => true);
         foreach (var (session, _) in _sessions)
-            _ = session.GoAwayAsync(ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)), GoAwayLimit, atOnce: true);
+            _ = session.GoAwayAsync(
+                ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)),
+                GoAwayLimit,
+                atOnce: true
+            );
     }
 
     private void TellOfRooms(string user)
     {
-        foreach (var session in _byUser.Of(user)) session.RoomList.Changed();
+        foreach (var session in _byUser.Of(user))
+            session.RoomList.Changed();
     }
 
     private void TellOfRead(ReadMark mark)
     {
-        foreach (var session in _byUser.Of(mark.User)) session.RoomList.Read(mark);
+        foreach (var session in _byUser.Of(mark.User))
+            session.RoomList.Read(mark);
     }
 
     /// <summary>Refuses a connection in a way that a browser can read.</summary>
@@ -299,7 +366,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         using var limit = new CancellationTokenSource(GoAwayLimit);
         try
         {
-            await socket.SendAsync(ServerFrames.Bye(code, message), WebSocketMessageType.Text, true, limit.Token).ConfigureAwait(false);
+            await socket
+                .SendAsync(ServerFrames.Bye(code, message), WebSocketMessageType.Text, true, limit.Token)
+                .ConfigureAwait(false);
             await socket.CloseAsync(WebSocketCloseStatus.NormalClosure, code, limit.Token).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is WebSocketException or OperationCanceledException or IOException)

@@ -8,10 +8,18 @@ namespace ActorCluster.Gateway;
 internal sealed class EntityStreams(GatewaySession session)
 {
     private static readonly Rejection s_tooMany = new(
-        "TooManyEntities", $"One connection follows at most {GatewayLimits.EntitiesPerSession} entities; stop following one first.");
+        "TooManyEntities",
+        $"One connection follows at most {GatewayLimits.EntitiesPerSession} entities; stop following one first."
+    );
 
-    private static readonly Rejection s_idInUse = new(Rejection.BadCommand, "A stream has this id already; give each follow an id of its own.");
-    private static readonly Rejection s_unfollowed = new(Rejection.BadCommand, "The stream was unfollowed before it began.");
+    private static readonly Rejection s_idInUse = new(
+        Rejection.BadCommand,
+        "A stream has this id already; give each follow an id of its own."
+    );
+    private static readonly Rejection s_unfollowed = new(
+        Rejection.BadCommand,
+        "The stream was unfollowed before it began."
+    );
 
     /// <summary>A policy may use a database, and a call that waits for its pool would run out of time.</summary>
     private static readonly ParallelOptions s_rechecksAtOnce = new() { MaxDegreeOfParallelism = 16 };
@@ -26,17 +34,21 @@ internal sealed class EntityStreams(GatewaySession session)
         var stream = new Followed(id, kind, fields.Id);
         lock (_lock)
         {
-            if (_streams.Count >= GatewayLimits.EntitiesPerSession) return s_tooMany;
-            if (!_streams.TryAdd(id, stream)) return s_idInUse;
+            if (_streams.Count >= GatewayLimits.EntitiesPerSession)
+                return s_tooMany;
+            if (!_streams.TryAdd(id, stream))
+                return s_idInUse;
         }
 
         try
         {
-            if (await kind.WhyNotWatchAsync(session.Caller, fields.Id).ConfigureAwait(false) is { } denied) return denied;
+            if (await kind.WhyNotWatchAsync(session.Caller, fields.Id).ConfigureAwait(false) is { } denied)
+                return denied;
             var (after, at) = await FindStartAsync(stream, fields.Cursor.After, fields.Cursor.At).ConfigureAwait(false);
             lock (_lock)
             {
-                if (stream.EndedBy is { } reason) return reason;
+                if (stream.EndedBy is { } reason)
+                    return reason;
                 stream.IsOpen = true;
                 session.Commands.Answer(EntityFrames.Following(id, after, at));
             }
@@ -46,7 +58,8 @@ internal sealed class EntityStreams(GatewaySession session)
         }
         finally
         {
-            if (!stream.IsOpen) End(stream, Failures.Unexpected);
+            if (!stream.IsOpen)
+                End(stream, Failures.Unexpected);
         }
     }
 
@@ -54,7 +67,8 @@ internal sealed class EntityStreams(GatewaySession session)
     {
         lock (_lock)
         {
-            if (_streams.TryGetValue(id, out var stream)) End(stream, s_unfollowed, tellsClient: false);
+            if (_streams.TryGetValue(id, out var stream))
+                End(stream, s_unfollowed, tellsClient: false);
         }
     }
 
@@ -62,7 +76,8 @@ internal sealed class EntityStreams(GatewaySession session)
     {
         lock (_lock)
         {
-            foreach (var stream in _streams.Values.ToList()) End(stream, reason);
+            foreach (var stream in _streams.Values.ToList())
+                End(stream, reason);
         }
     }
 
@@ -74,15 +89,19 @@ internal sealed class EntityStreams(GatewaySession session)
         lock (_lock)
         {
             streams = [.. _streams.Values];
-            foreach (var stream in streams) stream.Rechecks = Task.WhenAll(stream.Rechecks, done.Task);
+            foreach (var stream in streams)
+                stream.Rechecks = Task.WhenAll(stream.Rechecks, done.Task);
         }
 
         var ended = 0;
-        await Parallel.ForEachAsync(streams, s_rechecksAtOnce, async (stream, _) =>
-        {
-            var denied = await stream.Kind.WhyNotWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
-            if (denied is not null && End(stream, denied)) Interlocked.Increment(ref ended);
-        }).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(streams, s_rechecksAtOnce, async (stream, _) =>
+            {
+                var denied = await stream.Kind.WhyNotWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
+                if (denied is not null && End(stream, denied))
+                    Interlocked.Increment(ref ended);
+            })
+            .ConfigureAwait(false);
         done.SetResult();
         return ended;
     }
@@ -92,7 +111,12 @@ internal sealed class EntityStreams(GatewaySession session)
     {
         var bounds = await stream.Kind.Relays.BoundsAsync(stream.Key).ConfigureAwait(false);
         var after = await stream.Kind.Relays.SharedAsync(stream.Key, claimed, claimedAt, bounds).ConfigureAwait(false);
-        return (after, after == claimed && claimedAt > 0 ? claimedAt : after == bounds.Head ? bounds.HeadAt : 0);
+        return (
+            after,
+            after == claimed && claimedAt > 0 ? claimedAt
+            : after == bounds.Head ? bounds.HeadAt
+            : 0
+        );
     }
 
     private async Task RunAsync(Followed stream, long after)
@@ -103,7 +127,8 @@ internal sealed class EntityStreams(GatewaySession session)
         {
             await foreach (var item in reader.ReadAsync(stop.Token).ConfigureAwait(false))
             {
-                if (!await TrySendAsync(stream, item).ConfigureAwait(false)) return;
+                if (!await TrySendAsync(stream, item).ConfigureAwait(false))
+                    return;
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -112,7 +137,8 @@ internal sealed class EntityStreams(GatewaySession session)
         }
         catch (Exception cause)
         {
-            if (cause is not (HostException or InvalidDataException)) session.Log.SessionFailed(cause, session.User);
+            if (cause is not (HostException or InvalidDataException))
+                session.Log.SessionFailed(cause, session.User);
             var isTransient = cause is HostException { IsRetryable: true };
             End(stream, isTransient ? Failures.Of(cause)! : stream.Kind.Faulted(stream.Entity, cause.Message));
         }
@@ -128,7 +154,8 @@ internal sealed class EntityStreams(GatewaySession session)
             Task rechecks;
             lock (_lock)
             {
-                if (stream.EndedBy is not null || session.Writer.IsClosing) return false;
+                if (stream.EndedBy is not null || session.Writer.IsClosing)
+                    return false;
                 rechecks = stream.Rechecks;
                 if (rechecks.IsCompleted)
                 {
@@ -146,10 +173,12 @@ internal sealed class EntityStreams(GatewaySession session)
     {
         lock (_lock)
         {
-            if (stream.EndedBy is not null) return false;
+            if (stream.EndedBy is not null)
+                return false;
             stream.EndedBy = reason;
             _streams.Remove(stream.Id);
-            if (stream.IsOpen && tellsClient) session.Writer.Send(EntityFrames.Unfollowed(stream.Id, reason));
+            if (stream.IsOpen && tellsClient)
+                session.Writer.Send(EntityFrames.Unfollowed(stream.Id, reason));
         }
 
         _ = stream.Ended.CancelAsync(); // Its callbacks must not run under the session's lock, which the caller may hold.

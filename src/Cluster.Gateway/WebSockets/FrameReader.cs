@@ -13,8 +13,10 @@ internal static class FrameReader
     {
         // Without a buffer until something comes: most clients are silent most of the time.
         var first = await socket.ReceiveAsync(Memory<byte>.Empty, cancel).ConfigureAwait(false);
-        if (first.MessageType == WebSocketMessageType.Close) return null;
-        if (first.EndOfMessage) return new ReceivedFrame([], 0); // It was empty.
+        if (first.MessageType == WebSocketMessageType.Close)
+            return null;
+        if (first.EndOfMessage)
+            return new ReceivedFrame([], 0); // It was empty.
         var buffer = ArrayPool<byte>.Shared.Rent(UsualBytes);
         var length = 0;
         try
@@ -23,17 +25,21 @@ internal static class FrameReader
             {
                 if (length == buffer.Length)
                 {
-                    if (length > max) return ReceivedFrame.TooLong;
+                    if (length > max)
+                        return ReceivedFrame.TooLong;
                     var larger = ArrayPool<byte>.Shared.Rent(Math.Min(buffer.Length * 2, max + 1));
                     buffer.AsSpan(0, length).CopyTo(larger);
                     ArrayPool<byte>.Shared.Return(buffer);
                     buffer = larger;
                 }
                 var received = await socket.ReceiveAsync(buffer.AsMemory(length), cancel).ConfigureAwait(false);
-                if (received.MessageType == WebSocketMessageType.Close) return null;
+                if (received.MessageType == WebSocketMessageType.Close)
+                    return null;
                 length += received.Count;
-                if (length > max) return ReceivedFrame.TooLong;
-                if (!received.EndOfMessage) continue;
+                if (length > max)
+                    return ReceivedFrame.TooLong;
+                if (!received.EndOfMessage)
+                    continue;
                 var frame = new ReceivedFrame(buffer, length);
                 buffer = [];
                 return frame;
@@ -41,7 +47,8 @@ internal static class FrameReader
         }
         finally
         {
-            if (buffer.Length > 0) ArrayPool<byte>.Shared.Return(buffer);
+            if (buffer.Length > 0)
+                ArrayPool<byte>.Shared.Return(buffer);
         }
     }
 
@@ -52,7 +59,10 @@ internal static class FrameReader
         try
         {
             using var limit = new CancellationTokenSource(within);
-            while ((await socket.ReceiveAsync(buffer.AsMemory(), limit.Token).ConfigureAwait(false)).MessageType != WebSocketMessageType.Close)
+            while (
+                (await socket.ReceiveAsync(buffer.AsMemory(), limit.Token).ConfigureAwait(false)).MessageType
+                != WebSocketMessageType.Close
+            )
             {
                 // Nothing of it counts any more.
             }

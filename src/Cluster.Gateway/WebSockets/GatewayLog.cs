@@ -17,8 +17,11 @@ internal static partial class GatewayLog
     [LoggerMessage(3004, LogLevel.Error, "{Reason}")]
     public static partial void RoomsUnreadable(this ILogger log, string reason);
 
-    [LoggerMessage(3005, LogLevel.Warning,
-        "Clients are not told of the other nodes, so they cannot fail over. Set Cluster:Node:Clients on every node to the URL at which they reach it.")]
+    [LoggerMessage(
+        3005,
+        LogLevel.Warning,
+        "Clients are not told of the other nodes, so they cannot fail over. Set Cluster:Node:Clients on every node to the URL at which they reach it."
+    )]
     public static partial void NoFailOver(this ILogger log);
 
     [LoggerMessage(3006, LogLevel.Warning, "Authentication failed with {Failure} when {User} renewed an access token")]

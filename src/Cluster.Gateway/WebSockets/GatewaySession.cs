@@ -78,7 +78,8 @@ internal sealed class GatewaySession
     {
         get
         {
-            lock (Lock) return _pages ??= new SessionPages(this);
+            lock (Lock)
+                return _pages ??= new SessionPages(this);
         }
     }
 
@@ -87,7 +88,8 @@ internal sealed class GatewaySession
     {
         get
         {
-            lock (Lock) return _entities ??= new SessionEntities(this);
+            lock (Lock)
+                return _entities ??= new SessionEntities(this);
         }
     }
 
@@ -111,19 +113,23 @@ internal sealed class GatewaySession
         try
         {
             var reader = new SessionReader(this, _socket);
-            if (await reader.ReadHelloAsync().ConfigureAwait(false) is not { } hello) return;
+            if (await reader.ReadHelloAsync().ConfigureAwait(false) is not { } hello)
+                return;
             RoomList.WantsReads = hello.WantsReads;
-            if (!SignIn.TryWelcome(hello)) return;
+            if (!SignIn.TryWelcome(hello))
+                return;
             Subscriptions.Resumes.Begin(hello.Rooms);
             var hasPresence = Caller.Guest is null;
-            if (hasPresence) Gateway.Host.Presence.Connected(User);
+            if (hasPresence)
+                Gateway.Host.Presence.Connected(User);
             try
             {
                 await reader.ReadCommandsAsync().ConfigureAwait(false);
             }
             finally
             {
-                if (hasPresence) Gateway.Host.Presence.Disconnected(User);
+                if (hasPresence)
+                    Gateway.Host.Presence.Disconnected(User);
             }
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
@@ -148,11 +154,13 @@ internal sealed class GatewaySession
     {
         Writer.Finish(frame, atOnce);
         await Writer.Drained.WaitAsync(limit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!Writer.Drained.IsCompleted) _socket.Abort();
+        if (!Writer.Drained.IsCompleted)
+            _socket.Abort();
     }
 
     /// <summary>Closes the connection of a user who may no longer use it: nothing more is sent or carried out.</summary>
-    public void Dismiss(string code, string message) => _ = GoAwayAsync(ServerFrames.Bye(code, message), CloseWithin, atOnce: true);
+    public void Dismiss(string code, string message) =>
+        _ = GoAwayAsync(ServerFrames.Bye(code, message), CloseWithin, atOnce: true);
 
     /// <inheritdoc cref="Subscriber.SignOut" />
     public void SignOut(string code = "SignedOut", string message = "This session was ended; sign in again.") =>
@@ -162,15 +170,18 @@ internal sealed class GatewaySession
     public void Tick(TimeSpan now, int spreadMs)
     {
         Subscriptions.LookAtHeld();
-        if (Writer.IsClosing) return;
+        if (Writer.IsClosing)
+            return;
         SignIn.Tick(now, spreadMs);
         RoomList.Tick(now);
-        if (!Writer.IsTooSlow(now)) return;
+        if (!Writer.IsTooSlow(now))
+            return;
         Log.TooSlow(User);
         Dismiss("TooSlow", "The connection takes data too slowly; connect again.");
     }
 
-    public ValueTask<Result<T>> DispatchAsync<T>(Request<T> request) => Gateway.Dispatcher.DispatchAsync(Caller, request);
+    public ValueTask<Result<T>> DispatchAsync<T>(Request<T> request) =>
+        Gateway.Dispatcher.DispatchAsync(Caller, request);
 
     /// <summary>Null unless the user is a guest who may not send this command.</summary>
     public Rejection? UnlessForGuest(string command, string? room) =>
@@ -182,7 +193,8 @@ internal sealed class GatewaySession
         await Writer.Drained.WaitAsync(CloseWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try
         {
-            if (_socket.State == WebSocketState.CloseSent) await FrameReader.DiscardAsync(_socket, CloseWithin).ConfigureAwait(false);
+            if (_socket.State == WebSocketState.CloseSent)
+                await FrameReader.DiscardAsync(_socket, CloseWithin).ConfigureAwait(false);
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
         {

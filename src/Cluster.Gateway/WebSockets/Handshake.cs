@@ -8,11 +8,16 @@ namespace ActorCluster.Gateway;
 internal readonly record struct Handshake(HttpContext Context, Credentials Credentials)
 {
     /// <summary>Addresses of files are relative to the gateway's.</summary>
-    public string FilesAt => Context.Request.Path.Value!.Split('/')[^1] is { Length: > 0 } last ? $"{Uri.EscapeDataString(last)}/files/" : "files/";
+    public string FilesAt =>
+        Context.Request.Path.Value!.Split('/')[^1] is { Length: > 0 } last
+            ? $"{Uri.EscapeDataString(last)}/files/"
+            : "files/";
 
     /// <summary>As far as a request tells, no proxy is between the client and this node.</summary>
-    public bool IsDirect => Context.Request.Host.Port == Context.Connection.LocalPort && !Context.Request.Headers.Keys.Any(IsOfAProxy);
+    public bool IsDirect =>
+        Context.Request.Host.Port == Context.Connection.LocalPort && !Context.Request.Headers.Keys.Any(IsOfAProxy);
 
-    private static bool IsOfAProxy(string header) => header.Contains("Forwarded", StringComparison.OrdinalIgnoreCase)
+    private static bool IsOfAProxy(string header) =>
+        header.Contains("Forwarded", StringComparison.OrdinalIgnoreCase)
         || header.StartsWith("X-Original-", StringComparison.OrdinalIgnoreCase);
 }

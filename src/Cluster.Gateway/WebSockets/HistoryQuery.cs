@@ -16,29 +16,48 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     public async Task AnswerAsync()
     {
         // While the database is unavailable here, the room's node may still reach it. It is asked for what this node does not remember.
-        if (session.Gateway.Host.State is HostState.StoreUnavailable && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)) return;
+        if (
+            session.Gateway.Host.State is HostState.StoreUnavailable
+            && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)
+        )
+            return;
         Result<RoomAccess> access;
         try
         {
-            access = await session.DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, Patience = s_patience }).ConfigureAwait(false);
+            access = await session
+                .DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, Patience = s_patience })
+                .ConfigureAwait(false);
         }
-        catch (Exception cause) when (cause is TimeoutException or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout })
+        catch (Exception cause)
+            when (cause
+                    is TimeoutException
+                        or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout }
+            )
         {
-            if (await TryAnswerFromMemoryAsync().ConfigureAwait(false)) return;
+            if (await TryAnswerFromMemoryAsync().ConfigureAwait(false))
+                return;
             var room = RoomKey.Describe(command.Room!, asBeginning: true);
             throw cause as HostException
-                ?? new HostException(HostFailure.Timeout, $"{room} has not answered within {s_patience.TotalSeconds} s; ask again.");
+                ?? new HostException(
+                    HostFailure.Timeout,
+                    $"{room} has not answered within {s_patience.TotalSeconds} s; ask again."
+                );
         }
 
-        if (access.Rejection is { } rejection) session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
-        else await session.Pages.TryAnswerAsync(() => ReadAsync(RangeOf(access.Value))).ConfigureAwait(false);
+        if (access.Rejection is { } rejection)
+            session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
+        else
+            await session.Pages.TryAnswerAsync(() => ReadAsync(RangeOf(access.Value))).ConfigureAwait(false);
     }
 
     private static int BytesOf(RoomItem item) => ServerFrames.Item(item).Length;
 
     private async Task<bool> TryAnswerWithoutRoomAsync()
     {
-        if (await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
+        if (
+            await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, RoomEffects.Read, key).ConfigureAwait(false)
+            is not { } rejection
+        )
             return await TryAnswerFromMemoryAsync().ConfigureAwait(false);
         session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
         return true;
@@ -47,25 +66,31 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     /// <summary>Call it only once the policy has allowed reading.</summary>
     private Task<bool> TryAnswerFromMemoryAsync() => session.Pages.TryAnswerAsync(() => Task.FromResult(FromMemory()));
 
-    private HistoryRange RangeOf(RoomAccess access) => command.Fields.Before > 0
-        ? new HistoryRange(access, command.Fields.Before, IsBackwards: true, (int)command.Limit)
-        : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
+    private HistoryRange RangeOf(RoomAccess access) =>
+        command.Fields.Before > 0
+            ? new HistoryRange(access, command.Fields.Before, IsBackwards: true, (int)command.Limit)
+            : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
     /// <summary>In parts, since messages may be long: no more is read than one part beyond what the frame takes.</summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
         if (command.Fields.OnlyMessages)
-            return await ReadMessagesAsync(range with { Limit = Math.Min(range.Limit, ItemsPerRead) }).ConfigureAwait(false);
+            return await ReadMessagesAsync(range with { Limit = Math.Min(range.Limit, ItemsPerRead) })
+                .ConfigureAwait(false);
         List<RoomItem> items = [];
         var bytes = 0;
-        for (var rest = range; !rest.IsEmpty && bytes <= GatewayLimits.FrameBytesSoft;)
+        for (var rest = range; !rest.IsEmpty && bytes <= GatewayLimits.FrameBytesSoft; )
         {
             var part = rest with { Limit = Math.Min(rest.Limit, ItemsPerRead) };
-            if (await session.Gateway.Relays.PageAsync(key, part.After, part.Count, part.Last).ConfigureAwait(false) is not { } read)
+            if (
+                await session.Gateway.Relays.PageAsync(key, part.After, part.Count, part.Last).ConfigureAwait(false)
+                is not { } read
+            )
                 return FromMemory() ?? ServerFrames.Error(command.Id, Rejections.DatabaseUnavailable());
             var found = part.SliceOf(read);
             items.InsertRange(range.IsBackwards ? 0 : items.Count, found.Items);
-            if (found.Next == 0) break;
+            if (found.Next == 0)
+                break;
             bytes += found.Items.Sum(BytesOf);
             rest = rest with { From = found.Next, Limit = rest.Limit - found.Items.Count };
         }
@@ -82,13 +107,20 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
     /// <summary>Only for an open subscription, whose user may read the room. Null if this node's memory begins later than the page.</summary>
     private byte[]? FromMemory()
     {
-        if (command.Fields.OnlyMessages || session.Subscriptions.Find(command.Room!) is not { Relay.Newest: var head } cursor) return null;
+        if (
+            command.Fields.OnlyMessages
+            || session.Subscriptions.Find(command.Room!) is not { Relay.Newest: var head } cursor
+        )
+            return null;
 
         // After the head was read, so that the check covers all of the page.
-        if (session.Subscriptions.RelayOfMember(cursor) is not { } relay) return null;
+        if (session.Subscriptions.RelayOfMember(cursor) is not { } relay)
+            return null;
         var range = RangeOf(cursor.Access with { Head = head });
         List<RoomItem> items = [];
-        return relay.TryRead(range.After, items, range.Limit, out _) ? FrameOf(range, range.SliceOf(items), isStale: true) : null;
+        return relay.TryRead(range.After, items, range.Limit, out _)
+            ? FrameOf(range, range.SliceOf(items), isStale: true)
+            : null;
     }
 
     /// <summary>At least one item. Of too many, those are left out that are furthest from where the page was asked for.</summary>
@@ -106,7 +138,8 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         };
         return ServerFrames.Ok(command.Id, w =>
         {
-            if (isStale) w.WriteBoolean("stale", true);
+            if (isStale)
+                w.WriteBoolean("stale", true);
             HistoryFrames.Write(w, shown);
         });
     }

@@ -26,7 +26,8 @@ internal sealed class MembershipChange
         _rechecks = session.Subscriber.Rechecks;
 
         // After the leave, the room no longer says what the user could read.
-        if (isLeave && Subscriptions.Resumes.Has(Room)) _beforeLeave = TryMembershipAsync();
+        if (isLeave && Subscriptions.Resumes.Has(Room))
+            _beforeLeave = TryMembershipAsync();
     }
 
     /// <summary>A connection that streams a conference is in the call already, and must not take it over from itself.</summary>
@@ -37,15 +38,19 @@ internal sealed class MembershipChange
     private SessionSubscriptions Subscriptions => _session.Subscriptions;
 
     /// <summary>The room has accepted the command. Returns the answer.</summary>
-    public Task<byte[]> AcceptAsync(RoomReply reply) => _stay.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
+    public Task<byte[]> AcceptAsync(RoomReply reply) =>
+        _stay.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
 
     /// <summary>Sends the answer when the earlier changes of this room are answered.</summary>
     public void Settle(byte[] answer) => Subscriptions.Stays.Settle(Room, _stay, () =>
-    {
-        if (_stream is null) Subscriptions.Failed(Room, _stay, answer);
-        else if (_stay.IsLeave) Subscriptions.Left(Room, _seq, _stream, answer);
-        else Subscriptions.Joined(Room, _stream, answer);
-    });
+        {
+            if (_stream is null)
+                Subscriptions.Failed(Room, _stay, answer);
+            else if (_stay.IsLeave)
+                Subscriptions.Left(Room, _seq, _stream, answer);
+            else
+                Subscriptions.Joined(Room, _stream, answer);
+        });
 
     private async Task<byte[]> AcceptLeaveAsync(RoomReply reply)
     {
@@ -55,7 +60,11 @@ internal sealed class MembershipChange
 
         // The room no longer says whether the user was a member, or has only declined an invitation.
         var isLikeJoin = access.IsMember && access.Since != before!.JoinedSeq;
-        if (isLikeJoin && await _session.Subscriber.WhyNotAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null) access = default;
+        if (
+            isLikeJoin
+            && await _session.Subscriber.WhyNotAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null
+        )
+            access = default;
         _stream = new StreamStart(access, After: 0, _rechecks);
         return ServerFrames.Ok(_command.Id, w => w.WriteNumber("seq", reply.Seq));
     }
@@ -65,14 +74,20 @@ internal sealed class MembershipChange
         var access = RoomAccess.Of(Room, reply);
 
         // A room that is streamed already goes on where it is.
-        long? newestAfter = _command.Fields.Newest < 0 || Subscriptions.Has(Room) ? null : access.Clamp(reply.Head - _command.Fields.Newest);
-        var at = newestAfter == reply.Head ? (await TryMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
+        long? newestAfter =
+            _command.Fields.Newest < 0 || Subscriptions.Has(Room)
+                ? null
+                : access.Clamp(reply.Head - _command.Fields.Newest);
+        var at =
+            newestAfter == reply.Head ? (await TryMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
         _stream = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
         return ServerFrames.Ok(_command.Id, w =>
         {
             w.WriteNumber("seq", reply.Seq);
-            if (newestAfter is { } after) w.WriteNumber("after", after);
-            if (at > 0) w.WriteNumber("at", at);
+            if (newestAfter is { } after)
+                w.WriteNumber("after", after);
+            if (at > 0)
+                w.WriteNumber("at", at);
             w.WriteNumber("members", reply.Members);
             w.WriteNumber("head", reply.Head);
         });

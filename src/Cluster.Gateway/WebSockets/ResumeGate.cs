@@ -23,7 +23,8 @@ internal sealed class ResumeGate(TimeProvider time)
         {
             var entered = _places.WaitAsync(closed);
             await entered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (!entered.IsCompletedSuccessfully) return;
+            if (!entered.IsCompletedSuccessfully)
+                return;
             _ = LeaveAfterAsync(start());
         }
     }

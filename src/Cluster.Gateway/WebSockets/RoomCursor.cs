@@ -46,8 +46,10 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
 
     public override void Typing(string user)
     {
-        if (!session.Notifications.ShowsTypingIn(Key) || user == User) return;
-        if (session.Subscriptions.RelayOfMember(this) is not null) _writer.Send(ServerFrames.Typing(Room, user));
+        if (!session.Notifications.ShowsTypingIn(Key) || user == User)
+            return;
+        if (session.Subscriptions.RelayOfMember(this) is not null)
+            _writer.Send(ServerFrames.Typing(Room, user));
     }
 
     protected override void Wake() => _writer.MarkDirty(this);
@@ -60,5 +62,11 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// <param name="Ok">The answer; null for the end of a membership that this connection did not ask for.</param>
     /// <param name="Since">When it began to wait.</param>
     /// <param name="Access">With a join: of the new membership.</param>
-    internal readonly record struct Turn(bool IsJoin, long Seq, byte[]? Ok, TimeSpan Since, RoomAccess Access = default);
+    internal readonly record struct Turn(
+        bool IsJoin,
+        long Seq,
+        byte[]? Ok,
+        TimeSpan Since,
+        RoomAccess Access = default
+    );
 }

@@ -23,12 +23,15 @@ internal sealed class SessionCommands(GatewaySession session)
         try
         {
             var (command, rejection) = await session.Names.ResolveAsync(session.Caller, named).ConfigureAwait(false);
-            if (rejection is not null) Reject(named, rejection);
-            else if (!session.Writer.IsClosing) Execute(command);
+            if (rejection is not null)
+                Reject(named, rejection);
+            else if (!session.Writer.IsClosing)
+                Execute(command);
         }
         catch (HostException failure)
         {
-            if (!failure.IsRetryable) NoteRejected(named.Id, named.Prev);
+            if (!failure.IsRetryable)
+                NoteRejected(named.Id, named.Prev);
             session.Writer.Send(ErrorOf(named, failure));
         }
     }
@@ -36,14 +39,18 @@ internal sealed class SessionCommands(GatewaySession session)
     public void Execute(ClientFrame.Command command)
     {
         var binding = CommandBindings.Find(command.Name);
-        var key = command.Room is null || binding is null or { To: Addressee.Nobody } ? null : session.Names.KeyOf(command.Room);
+        var key =
+            command.Room is null || binding is null or { To: Addressee.Nobody }
+                ? null
+                : session.Names.KeyOf(command.Room);
         if (Check(command, binding, key) is { } rejection)
         {
             Reject(command, rejection);
             return;
         }
 
-        if (command.Room is { } room) session.Subscriptions.Resumes.Hurry(room);
+        if (command.Room is { } room)
+            session.Subscriptions.Resumes.Hurry(room);
         Interlocked.Increment(ref _unanswered);
         _ = binding is RoomBinding change
             ? ChangeAsync(command, key!, change.CommandOf(session.User, command))
@@ -58,7 +65,8 @@ internal sealed class SessionCommands(GatewaySession session)
 
     public void Reject(ClientFrame.BadCommand bad)
     {
-        if (bad.Prev is { } prev) NoteRejected(bad.Id, prev);
+        if (bad.Prev is { } prev)
+            NoteRejected(bad.Id, prev);
         session.Writer.Send(ServerFrames.Error(bad.Id, bad.Code, bad.Why, retry: false));
     }
 
@@ -74,8 +82,12 @@ internal sealed class SessionCommands(GatewaySession session)
     private Rejection? Check(ClientFrame.Command command, CommandBinding? binding, string? key)
     {
         if (Volatile.Read(ref _unanswered) >= GatewayLimits.Unanswered)
-            return new Rejection("TooManyUnanswered", $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first.");
-        if (key is null && command.Room is not null && binding is { To: not Addressee.Nobody }) return CommandBindings.BadRoomName;
+            return new Rejection(
+                "TooManyUnanswered",
+                $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first."
+            );
+        if (key is null && command.Room is not null && binding is { To: not Addressee.Nobody })
+            return CommandBindings.BadRoomName;
         return binding is null ? CommandBindings.Unknown : binding.Check(command);
     }
 
@@ -102,7 +114,8 @@ internal sealed class SessionCommands(GatewaySession session)
             ? new MembershipChange(session, command, key, isLeave: what is LeaveCommand)
             : null;
         var notifies = RoomRequest.ChangesOwnList(what, reply: null);
-        if (notifies) session.RoomList.ExpectOwnChange();
+        if (notifies)
+            session.RoomList.ExpectOwnChange();
         RoomReply? reply = null;
         byte[] answer;
         try
@@ -115,9 +128,12 @@ internal sealed class SessionCommands(GatewaySession session)
                 ContinuesInline = what is SayCommand && session.Gateway.Dispatcher.Filters is null,
             };
             (reply, var rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
-            if (rejection is { RetryAfterMs: null }) NoteRejected(command.Id, command.Prev);
-            answer = rejection is not null ? ServerFrames.Error(command.Id, rejection)
-                : reply.Refusal != RoomRefusal.None ? ServerFrames.Error(command.Id, Rejections.Of(reply, command.Room!))
+            if (rejection is { RetryAfterMs: null })
+                NoteRejected(command.Id, command.Prev);
+            answer =
+                rejection is not null ? ServerFrames.Error(command.Id, rejection)
+                : reply.Refusal != RoomRefusal.None
+                    ? ServerFrames.Error(command.Id, Rejections.Of(reply, command.Room!))
                 : stay is null ? OkOf(command.Id, reply.Seq)
                 : await stay.AcceptAsync(reply).ConfigureAwait(false);
         }
@@ -126,20 +142,25 @@ internal sealed class SessionCommands(GatewaySession session)
             answer = ErrorOf(command, cause);
         }
 
-        if (notifies && (reply is null || !RoomRequest.ChangesOwnList(what, reply))) session.RoomList.CancelOwnChange();
+        if (notifies && (reply is null || !RoomRequest.ChangesOwnList(what, reply)))
+            session.RoomList.CancelOwnChange();
         Interlocked.Decrement(ref _unanswered);
-        if (stay is null) session.Writer.Send(answer);
-        else stay.Settle(answer);
+        if (stay is null)
+            session.Writer.Send(answer);
+        else
+            stay.Settle(answer);
     }
 
     /// <summary>A command that was rejected here never reaches the room, so its successor follows what it followed.</summary>
     private long PrevOf(ClientFrame.Command command)
     {
         var prev = command.Prev;
-        if (_rejected is not { } rejected) return prev;
+        if (_rejected is not { } rejected)
+            return prev;
         lock (session.Lock)
         {
-            while (prev > 0 && rejected.TryGetValue(prev, out var earlier)) prev = earlier;
+            while (prev > 0 && rejected.TryGetValue(prev, out var earlier))
+                prev = earlier;
         }
 
         return prev;
@@ -152,7 +173,8 @@ internal sealed class SessionCommands(GatewaySession session)
             var rejected = _rejected ??= [];
 
             // The room then says OutOfOrder once, and the client names another prev.
-            if (rejected.Count >= 2 * GatewayLimits.Unanswered) rejected.Clear();
+            if (rejected.Count >= 2 * GatewayLimits.Unanswered)
+                rejected.Clear();
             rejected[id] = prev;
         }
     }
@@ -163,7 +185,8 @@ internal sealed class SessionCommands(GatewaySession session)
         if (cause is HostException { Kind: HostFailure.NotHosted })
             return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHosted(command.Room), retry: false);
         var failure = Failures.Of(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
-        if (failure is null) session.Log.SessionFailed(cause, session.User);
+        if (failure is null)
+            session.Log.SessionFailed(cause, session.User);
         return ServerFrames.Error(command.Id, failure ?? Failures.Unexpected);
     }
 }

@@ -22,8 +22,11 @@ internal sealed class SessionEntities(GatewaySession session)
         }
 
         var kind = session.Gateway.Kinds.Find(fields.Kind);
-        var rejection = kind is null ? OpenKinds.NotAllowed : await TryAnswerAsync(id, command, kind, fields).ConfigureAwait(false);
-        if (rejection is not null) session.Commands.Answer(ServerFrames.Error(id, rejection));
+        var rejection = kind is null
+            ? OpenKinds.NotAllowed
+            : await TryAnswerAsync(id, command, kind, fields).ConfigureAwait(false);
+        if (rejection is not null)
+            session.Commands.Answer(ServerFrames.Error(id, rejection));
     }
 
     /// <summary>Answers and returns null, or returns the rejection.</summary>
@@ -31,12 +34,14 @@ internal sealed class SessionEntities(GatewaySession session)
     {
         try
         {
-            return await (command switch
-            {
-                EntityFields.Send => SendAsync(id, kind, fields),
-                EntityFields.State => GetAsync(id, kind, fields.Id),
-                _ => Streams.FollowAsync(id, kind, fields),
-            }).ConfigureAwait(false);
+            return await (
+                command switch
+                {
+                    EntityFields.Send => SendAsync(id, kind, fields),
+                    EntityFields.State => GetAsync(id, kind, fields.Id),
+                    _ => Streams.FollowAsync(id, kind, fields),
+                }
+            ).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is HostException { Kind: HostFailure.Faulted } or InvalidDataException)
         {
@@ -47,8 +52,14 @@ internal sealed class SessionEntities(GatewaySession session)
     private async Task<Rejection?> SendAsync(long id, OpenKind kind, EntityFields fields)
     {
         var (read, invalid) = kind.Read(fields.Command);
-        if (invalid is not null) return invalid;
-        var request = new EntityCommandRequest(kind.Calls, kind.KeyOf(fields.Id), new CommandId(session.SignIn.Client, id), read.Written);
+        if (invalid is not null)
+            return invalid;
+        var request = new EntityCommandRequest(
+            kind.Calls,
+            kind.KeyOf(fields.Id),
+            new CommandId(session.SignIn.Client, id),
+            read.Written
+        );
 
         // The commands leave in the order in which they came, however long the policy takes for each.
         ValueTask<Result<JsonResult>> running;
@@ -56,33 +67,43 @@ internal sealed class SessionEntities(GatewaySession session)
         {
             var denied = await kind.WhyNotSendAsync(session.Caller, fields.Id, read.Command).ConfigureAwait(false);
             await turn.Ready.ConfigureAwait(false);
-            if (denied is not null) return denied;
-            if (session.Writer.IsClosing) return OpenKinds.NotAllowed; // The user may have been signed out. This is never sent.
+            if (denied is not null)
+                return denied;
+            if (session.Writer.IsClosing)
+                return OpenKinds.NotAllowed; // The user may have been signed out. This is never sent.
             running = session.DispatchAsync(request);
         }
 
         var (result, rejection) = await running.ConfigureAwait(false);
-        if (rejection is not null) return rejection;
-        if (result.Error is { } error) return kind.Faulted(fields.Id, error);
-        if (result.Rejection is { } reason) return new Rejection("Rejected", reason);
+        if (rejection is not null)
+            return rejection;
+        if (result.Error is { } error)
+            return kind.Faulted(fields.Id, error);
+        if (result.Rejection is { } reason)
+            return new Rejection("Rejected", reason);
         session.Commands.Answer(ServerFrames.Ok(id, w => w.WriteNumber("seq", result.Seq)));
         return null;
     }
 
     private async Task<Rejection?> GetAsync(long id, OpenKind kind, string entity)
     {
-        if (await kind.WhyNotWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied) return denied;
+        if (await kind.WhyNotWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied)
+            return denied;
         var key = kind.KeyOf(entity);
 
         // Before it takes its turn: an entity that does not answer must not hold up the pages of others.
         await kind.Relays.BoundsAsync(key).ConfigureAwait(false);
-        await session.Pages.TryAnswerAsync(async () =>
-        {
-            var result = await kind.Calls.AskAsync<JsonResult>(new JsonQuery(key, kind.Calls.NextNumber(), WithState: true)).ConfigureAwait(false);
-            return result.Error is { } error
-                ? ServerFrames.Error(id, kind.Faulted(entity, error))
-                : EntityFrames.State(id, result.Seq, result.State!);
-        }).ConfigureAwait(false);
+        await session
+            .Pages.TryAnswerAsync(async () =>
+            {
+                var result = await kind
+                    .Calls.AskAsync<JsonResult>(new JsonQuery(key, kind.Calls.NextNumber(), WithState: true))
+                    .ConfigureAwait(false);
+                return result.Error is { } error
+                    ? ServerFrames.Error(id, kind.Faulted(entity, error))
+                    : EntityFrames.State(id, result.Seq, result.State!);
+            })
+            .ConfigureAwait(false);
         return null;
     }
 }

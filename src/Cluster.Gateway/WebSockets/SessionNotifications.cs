@@ -21,12 +21,14 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
     /// <summary>Called before the profiles are read, so that no change falls in between. A guest may not learn who exists.</summary>
     public void NoteDescribed(IReadOnlyList<string> users)
     {
-        if (session.Caller.Guest is null) LazyInitializer.EnsureInitialized(ref _described, () => new()).Add(users);
+        if (session.Caller.Guest is null)
+            LazyInitializer.EnsureInitialized(ref _described, () => new()).Add(users);
     }
 
     public void ProfilesChanged(IReadOnlySet<string> users)
     {
-        if (Volatile.Read(ref _described)?.Take(users) is [_, ..] known) session.Writer.Send(ServerFrames.Profiles(known));
+        if (Volatile.Read(ref _described)?.Take(users) is [_, ..] known)
+            session.Writer.Send(ServerFrames.Profiles(known));
     }
 
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
@@ -44,9 +46,13 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
         var request = new TypingRequest(key);
         var rejection = TryNoteTyping(key)
             ? (await session.DispatchAsync(request).ConfigureAwait(false)).Rejection
-            : await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, request.Effects, key).ConfigureAwait(false);
-        if (rejection is null) return ServerFrames.Ok(command.Id);
-        lock (session.Lock) _typedAt!.Remove(key);
+            : await session
+                .Gateway.Dispatcher.AuthorizeAsync(session.Caller, request.Effects, key)
+                .ConfigureAwait(false);
+        if (rejection is null)
+            return ServerFrames.Ok(command.Id);
+        lock (session.Lock)
+            _typedAt!.Remove(key);
         return ServerFrames.Error(command.Id, rejection);
     }
 
@@ -58,7 +64,8 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
         return Task.CompletedTask;
     }
 
-    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> people) => session.Writer.Send(ServerFrames.Presence(people));
+    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> people) =>
+        session.Writer.Send(ServerFrames.Presence(people));
 
     private bool TryNoteTyping(string key)
     {
@@ -66,8 +73,10 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
         lock (session.Lock)
         {
             _typedAt ??= new(StringComparer.Ordinal);
-            if (_typedAt.TryGetValue(key, out var before) && now - before < s_typingEvery) return false;
-            if (_typedAt.Count >= GatewayLimits.RoomsPerSession) _typedAt.Clear();
+            if (_typedAt.TryGetValue(key, out var before) && now - before < s_typingEvery)
+                return false;
+            if (_typedAt.Count >= GatewayLimits.RoomsPerSession)
+                _typedAt.Clear();
             _typedAt[key] = now;
             return true;
         }

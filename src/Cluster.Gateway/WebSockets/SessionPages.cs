@@ -12,7 +12,9 @@ internal sealed class SessionPages(GatewaySession session)
         // Before it takes its turn: a room that does not answer must not hold up the pages of others.
         var rejection = request.Validate(session.Caller);
         if (rejection is null && request.Room is { } room)
-            rejection = (await session.DispatchAsync(new AccessRequest(room) { AlsoAfterTheEnd = true }).ConfigureAwait(false)).Rejection;
+            rejection = (
+                await session.DispatchAsync(new AccessRequest(room) { AlsoAfterTheEnd = true }).ConfigureAwait(false)
+            ).Rejection;
         if (rejection is not null)
         {
             session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
@@ -20,7 +22,8 @@ internal sealed class SessionPages(GatewaySession session)
         }
 
         var context = new QueryContext(session.Gateway.Dispatcher, session.Caller, command);
-        await TryAnswerAsync(async () => await query.AnswerAsync(request, context).ConfigureAwait(false)).ConfigureAwait(false);
+        await TryAnswerAsync(async () => await query.AnswerAsync(request, context).ConfigureAwait(false))
+            .ConfigureAwait(false);
     }
 
     /// <summary>Answers with a page. False if there is none.</summary>
@@ -31,8 +34,10 @@ internal sealed class SessionPages(GatewaySession session)
         try
         {
             await session.Writer.UntilRoomyAsync().ConfigureAwait(false);
-            if (session.Writer.IsClosing) return true;
-            if (await read().ConfigureAwait(false) is not { } page) return false;
+            if (session.Writer.IsClosing)
+                return true;
+            if (await read().ConfigureAwait(false) is not { } page)
+                return false;
             session.Commands.Answer(page);
             return true;
         }

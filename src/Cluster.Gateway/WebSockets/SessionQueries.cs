@@ -9,31 +9,47 @@ namespace ActorCluster.Gateway;
 internal static class SessionQueries
 {
     /// <summary>Has answered unless it throws.</summary>
-    public static Task AnswerAsync(GatewaySession session, ClientFrame.Command command, CommandBinding binding, string? key) => binding switch
-    {
-        QueryBinding { IsPage: true } page => session.Pages.QueryAsync(command, page, page.RequestOf(key, command)),
-        QueryBinding query => SendAsync(session, QueryAsync(session, command, query, query.RequestOf(key, command))),
-        _ when command.Entity is { } fields => session.Entities.AnswerAsync(command.Id, command.Name, fields),
-        _ => command.Name switch
+    public static Task AnswerAsync(
+        GatewaySession session,
+        ClientFrame.Command command,
+        CommandBinding binding,
+        string? key
+    ) =>
+        binding switch
         {
-            "history" => new HistoryQuery(session, command, key!).AnswerAsync(),
-            "attach" => SendAsync(session, AttachAsync(session, command, key!)),
-            "file" => SendAsync(session, FileAsync(session, command, key!)),
-            "typing" => SendAsync(session, session.Notifications.TypeAsync(command, key!)),
-            "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
-            "watch" => session.Notifications.WatchAsync(command),
-            "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
-            _ => throw new UnreachableException($"{command.Name} has no handler."),
-        },
-    };
+            QueryBinding { IsPage: true } page => session.Pages.QueryAsync(command, page, page.RequestOf(key, command)),
+            QueryBinding query => SendAsync(
+                session,
+                QueryAsync(session, command, query, query.RequestOf(key, command))
+            ),
+            _ when command.Entity is { } fields => session.Entities.AnswerAsync(command.Id, command.Name, fields),
+            _ => command.Name switch
+            {
+                "history" => new HistoryQuery(session, command, key!).AnswerAsync(),
+                "attach" => SendAsync(session, AttachAsync(session, command, key!)),
+                "file" => SendAsync(session, FileAsync(session, command, key!)),
+                "typing" => SendAsync(session, session.Notifications.TypeAsync(command, key!)),
+                "focus" => SendAsync(session, session.Notifications.FocusAsync(command, key)),
+                "watch" => session.Notifications.WatchAsync(command),
+                "ping" => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
+                _ => throw new UnreachableException($"{command.Name} has no handler."),
+            },
+        };
 
     private static async Task SendAsync(GatewaySession session, Task<byte[]> answer) =>
         session.Commands.Answer(await answer.ConfigureAwait(false));
 
-    private static Task<byte[]> QueryAsync(GatewaySession session, ClientFrame.Command command, QueryBinding query, Request request)
+    private static Task<byte[]> QueryAsync(
+        GatewaySession session,
+        ClientFrame.Command command,
+        QueryBinding query,
+        Request request
+    )
     {
-        if (request is ReadUpToRequest read) request = read with { Origin = session };
-        if (request is UsersRequest asked && asked.Validate(session.Caller) is null) session.Notifications.NoteDescribed(asked.Ids);
+        if (request is ReadUpToRequest read)
+            request = read with { Origin = session };
+        if (request is UsersRequest asked && asked.Validate(session.Caller) is null)
+            session.Notifications.NoteDescribed(asked.Ids);
         return query.AnswerAsync(request, new QueryContext(session.Gateway.Dispatcher, session.Caller, command));
     }
 
@@ -52,8 +68,11 @@ internal static class SessionQueries
     private static async Task<byte[]> FileAsync(GatewaySession session, ClientFrame.Command command, string key)
     {
         var (access, rejection) = await session.DispatchAsync(new AccessRequest(key)).ConfigureAwait(false);
-        if (rejection is { Code: not nameof(RoomRefusal.NotInRoom) }) return ServerFrames.Error(command.Id, rejection);
-        return session.Gateway.Files is { } files && await files.FindAsync(access, key, command.Fields.File).ConfigureAwait(false) is { } file
+        if (rejection is { Code: not nameof(RoomRefusal.NotInRoom) })
+            return ServerFrames.Error(command.Id, rejection);
+        return
+            session.Gateway.Files is { } files
+            && await files.FindAsync(access, key, command.Fields.File).ConfigureAwait(false) is { } file
             ? UrlOf(session, command, files.Issue(new FilePass(session.User, key, file.Id)))
             : ServerFrames.Error(command.Id, Rejections.Of(RoomRefusal.NoSuchFile, command.Room!));
     }

@@ -13,8 +13,10 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.Closed);
         limit.CancelAfter(GatewayLimits.HelloWithin);
         var received = await FrameReader.ReadAsync(socket, GatewayLimits.HelloBytes, limit.Token).ConfigureAwait(false);
-        if (Parse(received, GatewayLimits.HelloBytes) is not { } frame) return null;
-        if (FaultOfHello(frame) is not var (code, message)) return (ClientFrame.Hello)frame;
+        if (Parse(received, GatewayLimits.HelloBytes) is not { } frame)
+            return null;
+        if (FaultOfHello(frame) is not var (code, message))
+            return (ClientFrame.Hello)frame;
         Refuse(code, message);
         return null;
     }
@@ -27,7 +29,9 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
         while (!writer.IsClosing)
         {
             await writer.UntilRoomyAsync().ConfigureAwait(false);
-            var received = await FrameReader.ReadAsync(socket, GatewayLimits.FrameBytes, session.Closed).ConfigureAwait(false);
+            var received = await FrameReader
+                .ReadAsync(socket, GatewayLimits.FrameBytes, session.Closed)
+                .ConfigureAwait(false);
             switch (Parse(received, GatewayLimits.FrameBytes))
             {
                 case null:
@@ -50,7 +54,9 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                     commands.Reject(bad);
                     break;
                 case var other:
-                    RejectFrame(other is ClientFrame.Bad unread ? unread.Why : "A second hello; the connection has one already.");
+                    RejectFrame(
+                        other is ClientFrame.Bad unread ? unread.Why : "A second hello; the connection has one already."
+                    );
                     break;
             }
         }
@@ -60,14 +66,23 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
     {
         if (frame is not ClientFrame.Hello hello)
             return ("BadFrame", frame is ClientFrame.Bad bad ? bad.Why : "The first frame must be hello.");
-        if (hello.Version != 1) return ("BadVersion", $"This server speaks version 1, not {hello.Version}; update the client.");
-        if (hello.Rooms.Length > GatewayLimits.RoomsPerSession || hello.Rooms.Any(resumed => session.Names.KeyOf(resumed.Room) is null))
+        if (hello.Version != 1)
+            return ("BadVersion", $"This server speaks version 1, not {hello.Version}; update the client.");
+        if (
+            hello.Rooms.Length > GatewayLimits.RoomsPerSession
+            || hello.Rooms.Any(resumed => session.Names.KeyOf(resumed.Room) is null)
+        )
         {
-            return ("BadFrame", $"hello: rooms names more than {GatewayLimits.RoomsPerSession} rooms, " +
-                $"or one whose name is not 1 to {GatewayLimits.RoomNameCharacters} characters.");
+            return (
+                "BadFrame",
+                $"hello: rooms names more than {GatewayLimits.RoomsPerSession} rooms, "
+                    + $"or one whose name is not 1 to {GatewayLimits.RoomNameCharacters} characters."
+            );
         }
 
-        var foreign = hello.Rooms.Select(resumed => session.UnlessForGuest("join", resumed.Room)).FirstOrDefault(why => why is not null);
+        var foreign = hello
+            .Rooms.Select(resumed => session.UnlessForGuest("join", resumed.Room))
+            .FirstOrDefault(why => why is not null);
         return foreign is null ? null : ("BadFrame", $"hello: {foreign.Message}");
     }
 
@@ -75,16 +90,23 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
     private ClientFrame? Parse(ReceivedFrame? received, int max)
     {
         using var frame = received;
-        if (frame is null) return null;
-        if (frame != ReceivedFrame.TooLong) return ClientFrame.Parse(frame.Memory);
-        Refuse("FrameTooLong", $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands.");
+        if (frame is null)
+            return null;
+        if (frame != ReceivedFrame.TooLong)
+            return ClientFrame.Parse(frame.Memory);
+        Refuse(
+            "FrameTooLong",
+            $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands."
+        );
         return null;
     }
 
     private void RejectFrame(string why)
     {
-        if (++_badFrames < GatewayLimits.BadFrames) session.Writer.Send(ServerFrames.Error(0, "BadFrame", why, retry: false));
-        else Refuse("BadFrame", $"{GatewayLimits.BadFrames} frames were not understood, the last: {why}");
+        if (++_badFrames < GatewayLimits.BadFrames)
+            session.Writer.Send(ServerFrames.Error(0, "BadFrame", why, retry: false));
+        else
+            Refuse("BadFrame", $"{GatewayLimits.BadFrames} frames were not understood, the last: {why}");
     }
 
     private void Refuse(string code, string message) => session.Writer.Finish(ServerFrames.Bye(code, message));

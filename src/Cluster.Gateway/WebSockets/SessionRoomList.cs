@@ -32,9 +32,12 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// <summary>An entry was added or removed.</summary>
     public void Changed()
     {
-        if (!session.SignIn.IsWelcomed || _ownNotices.TryTake(session.Now)) return;
-        if (session.Gateway.Host.MemberWithout(ReadNews.Capability) is null) Order();
-        else OrderAtMostEvery(s_orderEveryInAnUpdate);
+        if (!session.SignIn.IsWelcomed || _ownNotices.TryTake(session.Now))
+            return;
+        if (session.Gateway.Host.MemberWithout(ReadNews.Capability) is null)
+            Order();
+        else
+            OrderAtMostEvery(s_orderEveryInAnUpdate);
     }
 
     /// <summary>A command of this connection is about to change the list, of which the client need not be told.</summary>
@@ -43,25 +46,32 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// <summary>The command has not changed the list after all.</summary>
     public void CancelOwnChange()
     {
-        if (_ownNotices.Cancel(session.Now)) Order();
+        if (_ownNotices.Cancel(session.Now))
+            Order();
     }
 
     /// <summary>A read mark of the user is stored.</summary>
     public void Read(ReadMark mark)
     {
-        if (!session.SignIn.IsWelcomed || mark.Origin == session) return;
-        if (!WantsReads) OrderAtMostEvery(ReadNews.OrderEvery);
-        else if (EntryFromMemory(mark) is { } entry) session.Writer.Send(ServerFrames.Read(entry, session.User));
-        else ReadEntry(mark.Room);
+        if (!session.SignIn.IsWelcomed || mark.Origin == session)
+            return;
+        if (!WantsReads)
+            OrderAtMostEvery(ReadNews.OrderEvery);
+        else if (EntryFromMemory(mark) is { } entry)
+            session.Writer.Send(ServerFrames.Read(entry, session.User));
+        else
+            ReadEntry(mark.Room);
     }
 
     /// <summary>Sends an order that was kept back, once it is due.</summary>
     public void Tick(TimeSpan now)
     {
-        if (now.Ticks < Volatile.Read(ref _orderDueAt)) return;
+        if (now.Ticks < Volatile.Read(ref _orderDueAt))
+            return;
         lock (session.Lock)
         {
-            if (now.Ticks < _orderDueAt) return;
+            if (now.Ticks < _orderDueAt)
+                return;
             _delayedOrderAt = now;
             Order();
         }
@@ -78,21 +88,37 @@ internal sealed class SessionRoomList(GatewaySession session)
 
     private void OrderAtMostEvery(TimeSpan gap)
     {
-        lock (session.Lock) Volatile.Write(ref _orderDueAt, Math.Min(_orderDueAt, (_delayedOrderAt + gap).Ticks));
+        lock (session.Lock)
+            Volatile.Write(ref _orderDueAt, Math.Min(_orderDueAt, (_delayedOrderAt + gap).Ticks));
         Tick(session.Now);
     }
 
     /// <summary>Null unless the connection streams the room, this node has all items after the mark, and none can be a mention.</summary>
     private OwnRoom? EntryFromMemory(ReadMark mark)
     {
-        if (session.Subscriptions.Find(RoomFrames.AddressFor(session.User, mark.Room)) is not { } cursor || cursor.Key != mark.Room) return null;
-        if (mark.Seq < cursor.Access.Since || session.Subscriptions.RelayOfMember(cursor) is not { } relay) return null;
+        if (
+            session.Subscriptions.Find(RoomFrames.AddressFor(session.User, mark.Room)) is not { } cursor
+            || cursor.Key != mark.Room
+        )
+            return null;
+        if (mark.Seq < cursor.Access.Since || session.Subscriptions.RelayOfMember(cursor) is not { } relay)
+            return null;
         List<RoomItem> items = [];
-        if (!relay.TryRead(mark.Seq, items, CountedItemsMax, out var head) || head != mark.Seq + items.Count) return null;
-        var unread = items.Select(item => item.Event).OfType<SaidEvent>().Where(said => UnreadCounts.Counts(said, session.User)).ToList();
+        if (!relay.TryRead(mark.Seq, items, CountedItemsMax, out var head) || head != mark.Seq + items.Count)
+            return null;
+        var unread = items
+            .Select(item => item.Event)
+            .OfType<SaidEvent>()
+            .Where(said => UnreadCounts.Counts(said, session.User))
+            .ToList();
         return unread.Exists(said => MentionParser.HasSign(said.Text))
             ? null
-            : new OwnRoom(mark.Room, cursor.Access.Since, RoomRole.Member) { Read = mark.Seq, Head = head.Value, Unread = unread.Count };
+            : new OwnRoom(mark.Room, cursor.Access.Since, RoomRole.Member)
+            {
+                Read = mark.Seq,
+                Head = head.Value,
+                Unread = unread.Count,
+            };
     }
 
     private void ReadEntry(string room)
@@ -101,8 +127,10 @@ internal sealed class SessionRoomList(GatewaySession session)
         {
             if (_outdated is not null)
             {
-                if (_outdated.Count == OutdatedMax) OrderAtMostEvery(ReadNews.OrderEvery);
-                else if (!_outdated.Contains(room)) _outdated.Add(room);
+                if (_outdated.Count == OutdatedMax)
+                    OrderAtMostEvery(ReadNews.OrderEvery);
+                else if (!_outdated.Contains(room))
+                    _outdated.Add(room);
                 return;
             }
 
@@ -118,13 +146,18 @@ internal sealed class SessionRoomList(GatewaySession session)
         {
             try
             {
-                var (page, rejection) = await session.DispatchAsync(new OwnRoomsRequest { Only = room }).ConfigureAwait(false);
-                if (rejection is not null) OrderAtMostEvery(ReadNews.OrderEvery);
-                else if (page.Rooms is [{ Since: > 0 } entry]) session.Writer.Send(ServerFrames.Read(entry, session.User));
+                var (page, rejection) = await session
+                    .DispatchAsync(new OwnRoomsRequest { Only = room })
+                    .ConfigureAwait(false);
+                if (rejection is not null)
+                    OrderAtMostEvery(ReadNews.OrderEvery);
+                else if (page.Rooms is [{ Since: > 0 } entry])
+                    session.Writer.Send(ServerFrames.Read(entry, session.User));
             }
             catch (Exception cause)
             {
-                if (cause is not HostException) session.Log.SessionFailed(cause, session.User);
+                if (cause is not HostException)
+                    session.Log.SessionFailed(cause, session.User);
                 OrderAtMostEvery(ReadNews.OrderEvery);
             }
         }

@@ -32,7 +32,10 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     {
         var now = Gateway.UtcNow;
         var reason = "";
-        if ((hello.Token is null ? NewClient() : Gateway.Tokens.Check(hello.Token, session.User, now, out reason)) is not { } client)
+        if (
+            (hello.Token is null ? NewClient() : Gateway.Tokens.Check(hello.Token, session.User, now, out reason))
+            is not { } client
+        )
         {
             session.Writer.Finish(ServerFrames.Bye("BadToken", reason));
             return false;
@@ -44,8 +47,15 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         _spreadMs = Gateway.SpreadMs;
         var expiresIn = Credentials.Guest is null ? Credentials.ExpiresAt - now : null; // A guest has nothing to renew.
         var welcome = ServerFrames.Welcome(
-            client.ToString(), Gateway.Tokens.Issue(session.User, client, now), resumed: hello.Token is not null, Gateway.NodeName,
-            session.User, _spreadMs, Gateway.Hosts(session, withSelf: true), expiresIn);
+            client.ToString(),
+            Gateway.Tokens.Issue(session.User, client, now),
+            resumed: hello.Token is not null,
+            Gateway.NodeName,
+            session.User,
+            _spreadMs,
+            Gateway.Hosts(session, withSelf: true),
+            expiresIn
+        );
         lock (session.Lock)
         {
             _isWelcomed = true;
@@ -61,13 +71,21 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         Credentials? renewed;
         try
         {
-            renewed = await Gateway.AccessTokens.RenewAsync(session.Request, command.Fields.AccessToken)
-                .WaitAsync(session.Closed).ConfigureAwait(false);
+            renewed = await Gateway
+                .AccessTokens.RenewAsync(session.Request, command.Fields.AccessToken)
+                .WaitAsync(session.Closed)
+                .ConfigureAwait(false);
         }
         catch (Exception cause) when (!session.Closed.IsCancellationRequested)
         {
             session.Log.RenewalFailed(session.User, cause.GetType().Name); // Its message might quote the token.
-            return ServerFrames.Error(command.Id, "Unavailable", "The token could not be checked; ask again.", retry: true, afterMs: 1_000);
+            return ServerFrames.Error(
+                command.Id,
+                "Unavailable",
+                "The token could not be checked; ask again.",
+                retry: true,
+                afterMs: 1_000
+            );
         }
 
         if (renewed?.User is null || renewed.ExpiresAt <= Gateway.UtcNow)
@@ -77,8 +95,14 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         }
 
         if (renewed.User != session.User)
-            return ServerFrames.Error(command.Id, "OtherUser", $"The access token is not of {session.User}.", retry: false);
-        if (await TryTakeAsync(renewed).ConfigureAwait(false) is { } failure) return ServerFrames.Error(command.Id, failure);
+            return ServerFrames.Error(
+                command.Id,
+                "OtherUser",
+                $"The access token is not of {session.User}.",
+                retry: false
+            );
+        if (await TryTakeAsync(renewed).ConfigureAwait(false) is { } failure)
+            return ServerFrames.Error(command.Id, failure);
         await Gateway.DisplayNames.NoteAsync(renewed).ConfigureAwait(false);
         return ServerFrames.Ok(command.Id, w => ServerFrames.WriteExpiry(w, renewed.ExpiresAt - Gateway.UtcNow));
     }
@@ -88,18 +112,22 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     {
         if (Credentials.ExpiresAt is { } expiry && expiry <= Gateway.UtcNow)
         {
-            if (Credentials.Guest is null) session.Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
-            else session.SignOut("Expired", "This guest link has expired. Ask a host for a new one.");
+            if (Credentials.Guest is null)
+                session.Dismiss("Expired", "The sign-in has expired; connect again with new credentials.");
+            else
+                session.SignOut("Expired", "This guest link has expired. Ask a host for a new one.");
         }
 
-        if (!IsWelcomed) return;
+        if (!IsWelcomed)
+            return;
         if (now - _tokenAt >= GatewayLimits.TokenEvery)
         {
             _tokenAt = now;
             session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
         }
 
-        if (Math.Abs(spreadMs - _spreadMs) <= Math.Max(SpreadStepMs, _spreadMs / 2)) return;
+        if (Math.Abs(spreadMs - _spreadMs) <= Math.Max(SpreadStepMs, _spreadMs / 2))
+            return;
         _spreadMs = spreadMs;
         session.Writer.Send(ServerFrames.Spread(spreadMs));
     }
@@ -119,7 +147,8 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         try
         {
             await session.Subscriber.RenewAsync(renewed.ToCaller()).ConfigureAwait(false);
-            if (session.EntityStreams is { } entities) await entities.RecheckAsync().ConfigureAwait(false);
+            if (session.EntityStreams is { } entities)
+                await entities.RecheckAsync().ConfigureAwait(false);
             return null;
         }
         catch (HostException failure)

@@ -11,7 +11,9 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     private static readonly TimeSpan s_leaveShownWithin = TimeSpan.FromSeconds(4);
 
     private static readonly Rejection s_tooMany = new(
-        "TooManyRooms", $"One connection follows at most {GatewayLimits.RoomsPerSession} rooms; leave one, or open another connection.");
+        "TooManyRooms",
+        $"One connection follows at most {GatewayLimits.RoomsPerSession} rooms; leave one, or open another connection."
+    );
 
     private readonly Lock _lock = session.Lock;
     private readonly SessionWriter _writer = session.Writer;
@@ -27,18 +29,21 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     /// <summary>The room is streamed, or is being resumed.</summary>
     public bool Has(string room)
     {
-        lock (_lock) return _rooms.ContainsKey(room) || Resumes.Has(room);
+        lock (_lock)
+            return _rooms.ContainsKey(room) || Resumes.Has(room);
     }
 
     public RoomCursor? Find(string room)
     {
-        lock (_lock) return _rooms.GetValueOrDefault(room);
+        lock (_lock)
+            return _rooms.GetValueOrDefault(room);
     }
 
     /// <inheritdoc cref="RoomSubscription.RelayOfMember" />
     public RoomRelay? RelayOfMember(RoomCursor cursor)
     {
-        lock (_lock) return cursor.HasEnded || cursor.HasLeft ? null : cursor.RelayOfMember;
+        lock (_lock)
+            return cursor.HasEnded || cursor.HasLeft ? null : cursor.RelayOfMember;
     }
 
     /// <summary>A create or join has succeeded.</summary>
@@ -67,19 +72,24 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                     cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, access.Since - 1, Ok: null, session.Now));
 
                 // After a leave whose end is still being streamed, the join is answered when that is done.
-                if (cursor.Turns.Count > 0) cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: true, access.Since, ok, session.Now, access));
+                if (cursor.Turns.Count > 0)
+                    cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: true, access.Since, ok, session.Now, access));
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
                 again = Resumes.PutBack(resumed); // The cursor is the client's, so the room must confirm it.
             }
 
-            if (cursor is { Turns.Count: > 0 }) _writer.MarkDirty(cursor);
-            else _writer.Send(ok);
+            if (cursor is { Turns.Count: > 0 })
+                _writer.MarkDirty(cursor);
+            else
+                _writer.Send(ok);
         }
 
-        if (again is { } claimed) _ = Resumes.ResumeAsync(claimed);
-        else if (cursor is null) Open(room, start);
+        if (again is { } claimed)
+            _ = Resumes.ResumeAsync(claimed);
+        else if (cursor is null)
+            Open(room, start);
     }
 
     /// <summary>A leave has succeeded.</summary>
@@ -104,23 +114,33 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         RoomCursor? cursor;
         lock (_lock)
         {
-            if (_rooms.TryGetValue(room, out cursor)) cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, seq, ok, session.Now));
+            if (_rooms.TryGetValue(room, out cursor))
+                cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, seq, ok, session.Now));
         }
 
-        if (cursor is null) _writer.Send(ok);
-        else _writer.MarkDirty(cursor);
+        if (cursor is null)
+            _writer.Send(ok);
+        else
+            _writer.MarkDirty(cursor);
     }
 
     /// <summary>A create, join or leave had no effect, or an unknown one.</summary>
     public void Failed(string room, Stay stay, byte[] error)
     {
         _writer.Send(error);
-        if (!stay.IsLeave) return;
+        if (!stay.IsLeave)
+            return;
         RoomCursor? cursor;
         lock (_lock)
         {
             // If the stream stands at the user's leave already, nothing else will end it.
-            if (!_rooms.TryGetValue(room, out cursor) || !cursor.HasLeft || cursor.Turns.Count > 0 || Stays.LeavesUnderWay(room) > 1) return;
+            if (
+                !_rooms.TryGetValue(room, out cursor)
+                || !cursor.HasLeft
+                || cursor.Turns.Count > 0
+                || Stays.LeavesUnderWay(room) > 1
+            )
+                return;
             EndAndTell(cursor, cursor.ReasonOf(null));
         }
 
@@ -139,8 +159,10 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         var cursor = new RoomCursor(session, session.Names.KeyOf(room)!, room, start);
         lock (_lock)
         {
-            if (resumed is { } entry && !Resumes.TryFinish(entry)) return;
-            if (_writer.IsClosing || _rooms.ContainsKey(room)) return;
+            if (resumed is { } entry && !Resumes.TryFinish(entry))
+                return;
+            if (_writer.IsClosing || _rooms.ContainsKey(room))
+                return;
             if (_rooms.Count >= GatewayLimits.RoomsPerSession)
             {
                 _writer.Send(ServerFrames.Left(room, s_tooMany));
@@ -148,8 +170,10 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             }
 
             _rooms.Add(room, cursor);
-            if (start.Rewind is { } rewind) _writer.Send(ServerFrames.Rewind(room, rewind.After, rewind.At));
-            if (start.Skips) _writer.Send(ServerFrames.Skip(room, start.After, start.At));
+            if (start.Rewind is { } rewind)
+                _writer.Send(ServerFrames.Rewind(room, rewind.After, rewind.At));
+            if (start.Skips)
+                _writer.Send(ServerFrames.Skip(room, start.After, start.At));
         }
 
         cursor.Open();
@@ -160,10 +184,12 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     {
         lock (_lock)
         {
-            if (cursor.HasEnded) return;
+            if (cursor.HasEnded)
+                return;
             while (cursor.Turns.TryDequeue(out var turn))
             {
-                if (turn.Ok is { } ok) _writer.Send(turn.IsJoin ? ok : ServerFrames.Cut(ok));
+                if (turn.Ok is { } ok)
+                    _writer.Send(turn.IsJoin ? ok : ServerFrames.Cut(ok));
             }
 
             EndAndTell(cursor, reason);
@@ -176,7 +202,8 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         lock (_lock)
         {
             cursor.HasLeft = true;
-            if (cursor.HasEnded || cursor.Turns.Count > 0 || Stays.LeavesUnderWay(cursor.Room) > 0) return; // The leave's answer is the end.
+            if (cursor.HasEnded || cursor.Turns.Count > 0 || Stays.LeavesUnderWay(cursor.Room) > 0)
+                return; // The leave's answer is the end.
             EndAndTell(cursor, cursor.ReasonOf(leave));
         }
 
@@ -190,17 +217,25 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         bool hasEnded;
         lock (_lock)
         {
-            if (cursor.WaitsForTime) _mayWaitForTime = true;
-            if (cursor.HasEnded || cursor.Turns.Count == 0) return;
+            if (cursor.WaitsForTime)
+                _mayWaitForTime = true;
+            if (cursor.HasEnded || cursor.Turns.Count == 0)
+                return;
             while (cursor.Turns.TryPeek(out var turn))
             {
                 // A slow client gets all of it, however long that takes. A stream that stands still is cut off, and the answer says so.
                 var isCut = !turn.IsJoin && !cursor.HasLeft && cursor.After < turn.Seq;
-                if (isCut && session.Now - (turn.Since > cursor.SentAt ? turn.Since : cursor.SentAt) < s_leaveShownWithin) break;
+                if (
+                    isCut
+                    && session.Now - (turn.Since > cursor.SentAt ? turn.Since : cursor.SentAt) < s_leaveShownWithin
+                )
+                    break;
                 cursor.Turns.Dequeue();
-                if (turn.Ok is { } ok) _writer.Send(isCut ? ServerFrames.Cut(ok) : ok);
+                if (turn.Ok is { } ok)
+                    _writer.Send(isCut ? ServerFrames.Cut(ok) : ok);
                 cursor.HasLeft = !turn.IsJoin;
-                if (!turn.IsJoin) continue;
+                if (!turn.IsJoin)
+                    continue;
                 cursor.After = turn.Seq;
                 cursor.Access = turn.Access;
                 cursor.HeldSince = null;
@@ -210,23 +245,28 @@ internal sealed class SessionSubscriptions(GatewaySession session)
 
             // In one step with the last turn, or a join or leave that is answered next would take its turn in a stream that ends.
             hasEnded = cursor.HasLeft;
-            if (hasEnded) End(cursor);
+            if (hasEnded)
+                End(cursor);
         }
 
-        if (hasEnded) cursor.Close();
-        else if (isAgain) _writer.MarkDirty(cursor);
+        if (hasEnded)
+            cursor.Close();
+        else if (isAgain)
+            _writer.MarkDirty(cursor);
     }
 
     /// <summary>Looks again at streams that wait for time: a run of joins that may still grow, a leave that is not shown yet.</summary>
     public void LookAtHeld()
     {
-        if (!_mayWaitForTime) return;
+        if (!_mayWaitForTime)
+            return;
         lock (_lock)
         {
             _mayWaitForTime = false;
             foreach (var (_, cursor) in _rooms)
             {
-                if (cursor.WaitsForTime) _writer.MarkDirty(cursor);
+                if (cursor.WaitsForTime)
+                    _writer.MarkDirty(cursor);
             }
         }
     }

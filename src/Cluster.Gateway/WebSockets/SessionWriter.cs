@@ -5,7 +5,8 @@ namespace ActorCluster.Gateway;
 
 /// <summary>Sends a connection's frames: answers first, then the rooms, each from its cursor. Thread-safe.</summary>
 /// <remarks>The pump is the loop that sends. At most one runs, and none while there is nothing to send.</remarks>
-internal sealed class SessionWriter(GatewaySession session, WebSocket socket, CancellationTokenSource closed) : IThreadPoolWorkItem
+internal sealed class SessionWriter(GatewaySession session, WebSocket socket, CancellationTokenSource closed)
+    : IThreadPoolWorkItem
 {
     private const int Idle = 0;
     private const int Running = 1;
@@ -43,7 +44,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     {
         lock (_lock)
         {
-            if (_isClosing) return;
+            if (_isClosing)
+                return;
             Queue(frame);
         }
 
@@ -55,7 +57,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     {
         lock (_lock)
         {
-            if (_isClosing) return;
+            if (_isClosing)
+                return;
             if (atOnce)
             {
                 _answers.Clear();
@@ -72,22 +75,27 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     /// <summary>Sends what waits, and closes.</summary>
     public void Close()
     {
-        lock (_lock) _isClosing = true;
+        lock (_lock)
+            _isClosing = true;
         Wake();
     }
 
     /// <summary>A room has new items. Sends them on this thread, if no other one is sending.</summary>
     public void LookAt(RoomCursor cursor, RoomRelay relay)
     {
-        if (cursor.IsDirty) return; // The pump has not begun to look.
-        if (Interlocked.CompareExchange(ref _pump, Running, Idle) == Idle) SendShared(cursor, relay);
-        else if (Enqueue(cursor) && MustStartPump()) _ = PumpAsync(ValueTask.CompletedTask);
+        if (cursor.IsDirty)
+            return; // The pump has not begun to look.
+        if (Interlocked.CompareExchange(ref _pump, Running, Idle) == Idle)
+            SendShared(cursor, relay);
+        else if (Enqueue(cursor) && MustStartPump())
+            _ = PumpAsync(ValueTask.CompletedTask);
     }
 
     /// <summary>Has the pump look at a subscription, on another thread.</summary>
     public void MarkDirty(RoomCursor cursor)
     {
-        if (Enqueue(cursor)) Wake();
+        if (Enqueue(cursor))
+            Wake();
     }
 
     /// <summary>Waits while the client takes its answers more slowly than it asks.</summary>
@@ -95,7 +103,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     {
         lock (_lock)
         {
-            if (_isClosing || _answerBytes <= GatewayLimits.UnsentBytes) return Task.CompletedTask;
+            if (_isClosing || _answerBytes <= GatewayLimits.UnsentBytes)
+                return Task.CompletedTask;
             _roomy ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             return _roomy.Task.WaitAsync(closed.Token);
         }
@@ -105,7 +114,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     public bool IsTooSlow(TimeSpan now)
     {
         var limit = GatewayLimits.UnsentFor;
-        lock (_lock) return now.Ticks - Volatile.Read(ref _sendingSince) >= limit.Ticks || now - _fullSince >= limit;
+        lock (_lock)
+            return now.Ticks - Volatile.Read(ref _sendingSince) >= limit.Ticks || now - _fullSince >= limit;
     }
 
     void IThreadPoolWorkItem.Execute() => _ = PumpAsync(ValueTask.CompletedTask);
@@ -116,8 +126,14 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         try
         {
             // If the pump was told to look again, an answer goes first.
-            while (relay.Frame is { } frame && cursor.IsPlain && frame.After == cursor.After && frame.Address == cursor.Room
-                && !_isClosing && Volatile.Read(ref _pump) == Running)
+            while (
+                relay.Frame is { } frame
+                && cursor.IsPlain
+                && frame.After == cursor.After
+                && frame.Address == cursor.Room
+                && !_isClosing
+                && Volatile.Read(ref _pump) == Running
+            )
             {
                 cursor.After = frame.Last;
                 var sending = WriteAsync(frame.Bytes);
@@ -136,7 +152,12 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             return;
         }
 
-        if (cursor.IsPlain && cursor.After >= relay.Newest && Interlocked.CompareExchange(ref _pump, Idle, Running) == Running) return;
+        if (
+            cursor.IsPlain
+            && cursor.After >= relay.Newest
+            && Interlocked.CompareExchange(ref _pump, Idle, Running) == Running
+        )
+            return;
         Enqueue(cursor);
         _ = PumpAsync(ValueTask.CompletedTask);
     }
@@ -145,7 +166,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     {
         _answers.Enqueue(frame);
         _answerBytes += frame.Length;
-        if (_answerBytes > GatewayLimits.UnsentBytes && _fullSince == TimeSpan.MaxValue) _fullSince = session.Now;
+        if (_answerBytes > GatewayLimits.UnsentBytes && _fullSince == TimeSpan.MaxValue)
+            _fullSince = session.Now;
     }
 
     /// <summary>False if it waits already, or has ended.</summary>
@@ -153,7 +175,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     {
         lock (_lock)
         {
-            if (cursor.IsDirty || cursor.HasEnded) return false;
+            if (cursor.IsDirty || cursor.HasEnded)
+                return false;
             cursor.IsDirty = true;
             _dirty.Enqueue(cursor);
             return true;
@@ -163,7 +186,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     private void Wake()
     {
         // The thread's own queue gives a sixth more deliveries than the global one.
-        if (MustStartPump()) ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
+        if (MustStartPump())
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
     /// <summary>True if the caller is to start the pump; else the pump looks again by itself.</summary>
@@ -178,7 +202,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                 case RunningAndToLookAgain:
                     return false;
                 default:
-                    if (Interlocked.CompareExchange(ref _pump, RunningAndToLookAgain, Running) == Running) return false;
+                    if (Interlocked.CompareExchange(ref _pump, RunningAndToLookAgain, Running) == Running)
+                        return false;
                     break; // It has just ended, or was told by another thread.
             }
         }
@@ -198,12 +223,15 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                 {
                     case Sent.Last:
                         if (socket.State is WebSocketState.Open or WebSocketState.CloseReceived)
-                            await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, closed.Token).ConfigureAwait(false);
+                            await socket
+                                .CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, closed.Token)
+                                .ConfigureAwait(false);
                         _drained.TrySetResult();
                         closed.CancelAfter(2 * GatewaySession.CloseWithin); // A client may never close its side.
                         return;
                     case Sent.Nothing:
-                        if (Interlocked.CompareExchange(ref _pump, Idle, Running) == Running) return;
+                        if (Interlocked.CompareExchange(ref _pump, Idle, Running) == Running)
+                            return;
                         Interlocked.Exchange(ref _pump, Running);
                         break;
                 }
@@ -266,7 +294,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             return Sent.Something;
         }
 
-        if (cursor is null) return Sent.Nothing;
+        if (cursor is null)
+            return Sent.Nothing;
         _framer ??= new StreamFramer(session);
         if (await _framer.FillAsync(cursor).ConfigureAwait(false))
         {
@@ -284,7 +313,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
         if (cursor is { Relay.Drafts.IsEmpty: false, HasLeft: false, HasEnded: false })
         {
-            foreach (var growth in cursor.TakeGrowth()) await WriteAsync(ServerFrames.Grow(growth, cursor.Room)).ConfigureAwait(false);
+            foreach (var growth in cursor.TakeGrowth())
+                await WriteAsync(ServerFrames.Grow(growth, cursor.Room)).ConfigureAwait(false);
         }
 
         session.Subscriptions.TakeTurns(cursor);
@@ -301,7 +331,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
     private async ValueTask UntilSentAsync(ValueTask sending)
     {
         Volatile.Write(ref _sendingSince, session.Now.Ticks);
-        using (closed.Token.Register(socket.Abort)) await sending.ConfigureAwait(false);
+        using (closed.Token.Register(socket.Abort))
+            await sending.ConfigureAwait(false);
         Volatile.Write(ref _sendingSince, long.MaxValue);
     }
 }

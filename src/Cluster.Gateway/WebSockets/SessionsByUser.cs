@@ -7,20 +7,24 @@ internal sealed class SessionsByUser
 
     public GatewaySession[] Of(string user)
     {
-        lock (_sessions) return _sessions.GetValueOrDefault(user, []);
+        lock (_sessions)
+            return _sessions.GetValueOrDefault(user, []);
     }
 
     public void Add(GatewaySession session)
     {
-        lock (_sessions) _sessions[session.User] = [.. Of(session.User), session];
+        lock (_sessions)
+            _sessions[session.User] = [.. Of(session.User), session];
     }
 
     public void Remove(GatewaySession session)
     {
         lock (_sessions)
         {
-            if (Array.FindAll(Of(session.User), other => other != session) is { Length: > 0 } rest) _sessions[session.User] = rest;
-            else _sessions.Remove(session.User);
+            if (Array.FindAll(Of(session.User), other => other != session) is { Length: > 0 } rest)
+                _sessions[session.User] = rest;
+            else
+                _sessions.Remove(session.User);
         }
     }
 }

@@ -15,14 +15,16 @@ internal sealed class StayOrder(Lock sessionLock)
         var stay = new Stay(isLeave);
         lock (sessionLock)
         {
-            if (!_rooms.TryGetValue(room, out var stays)) stays = _rooms[room] = new OfRoom();
+            if (!_rooms.TryGetValue(room, out var stays))
+                stays = _rooms[room] = new OfRoom();
             stays.Waiting.Enqueue(stay);
         }
         return stay;
     }
 
     /// <summary>How many leaves of a room this connection waits for. Under the lock.</summary>
-    public int LeavesUnderWay(string room) => _rooms.TryGetValue(room, out var stays) ? stays.Waiting.Count(s => s.IsLeave) : 0;
+    public int LeavesUnderWay(string room) =>
+        _rooms.TryGetValue(room, out var stays) ? stays.Waiting.Count(s => s.IsLeave) : 0;
 
     /// <summary>Takes an outcome, and tells what has its turn.</summary>
     public void Settle(string room, Stay stay, Action outcome)
@@ -32,7 +34,8 @@ internal sealed class StayOrder(Lock sessionLock)
         {
             stay.Outcome = outcome;
             stays = _rooms[room];
-            if (stays.IsBeingTold) return;
+            if (stays.IsBeingTold)
+                return;
             stays.IsBeingTold = true;
         }
         while (true)
@@ -40,7 +43,8 @@ internal sealed class StayOrder(Lock sessionLock)
             Stay? next;
             lock (sessionLock)
             {
-                if (!stays.Waiting.TryPeek(out next)) _rooms.Remove(room);
+                if (!stays.Waiting.TryPeek(out next))
+                    _rooms.Remove(room);
                 if (next?.Outcome is null)
                 {
                     stays.IsBeingTold = false;
@@ -48,7 +52,8 @@ internal sealed class StayOrder(Lock sessionLock)
                 }
             }
             next.Outcome();
-            lock (sessionLock) stays.Waiting.Dequeue(); // Not before: until then a leave that the stream shows is known to be this connection's own.
+            lock (sessionLock)
+                stays.Waiting.Dequeue(); // Not before: until then a leave that the stream shows is known to be this connection's own.
         }
     }
 

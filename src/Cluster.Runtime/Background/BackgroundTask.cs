@@ -5,7 +5,12 @@ namespace ActorCluster.Background;
 /// <param name="Consequence">What goes wrong while it fails, as the first clause of a sentence: "Mentions are not stored".</param>
 /// <param name="Period">The pause between two steps.</param>
 /// <param name="Step">Throws if it fails. The runner does not wait for a step that outlasts its token.</param>
-internal sealed record BackgroundTask(string Name, string Consequence, TimeSpan Period, Func<CancellationToken, Task<NextStep>> Step)
+internal sealed record BackgroundTask(
+    string Name,
+    string Consequence,
+    TimeSpan Period,
+    Func<CancellationToken, Task<NextStep>> Step
+)
 {
     /// <summary>Whether this node is one to run it now; see <see cref="TaskPlacement"/>. By default every node is.</summary>
     public Func<bool> IsHere { get; init; } = static () => true;

@@ -40,7 +40,10 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     {
         get
         {
-            lock (_lock) return _failures > 0 ? Stopwatch.GetElapsedTime(_failingSince) : Hangs ? StepTime : TimeSpan.Zero;
+            lock (_lock)
+                return _failures > 0 ? Stopwatch.GetElapsedTime(_failingSince)
+                    : Hangs ? StepTime
+                    : TimeSpan.Zero;
         }
     }
 
@@ -51,8 +54,9 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         {
             lock (_lock)
             {
-                var text = Hangs
-                    ? $"{consequence}, because the background task {name} hangs on {node.Name}: a step began at {_step!.Value.At:u}."
+                var text =
+                    Hangs
+                        ? $"{consequence}, because the background task {name} hangs on {node.Name}: a step began at {_step!.Value.At:u}."
                     : HasLasted ? Description
                     : null;
                 return text is null ? null : new Finding(Finding.TaskFails, IsFault: false, text);
@@ -89,7 +93,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     /// <param name="longest">After this, the step counts as hanging.</param>
     public void Began(TimeSpan longest)
     {
-        lock (_lock) _step = (Stopwatch.GetTimestamp(), node.Clock.GetUtcNow(), longest);
+        lock (_lock)
+            _step = (Stopwatch.GetTimestamp(), node.Clock.GetUtcNow(), longest);
     }
 
     public void Succeeded()
@@ -97,7 +102,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         lock (_lock)
         {
             _step = null;
-            if (_owesRecovery) Recovered(log, name);
+            if (_owesRecovery)
+                Recovered(log, name);
             _owesRecovery = false;
             _succeededAt = node.Clock.GetUtcNow();
             _failures = 0;
@@ -107,7 +113,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     /// <summary>It does not run now, so its earlier failures say nothing about the present.</summary>
     public void Skipped()
     {
-        lock (_lock) _failures = 0;
+        lock (_lock)
+            _failures = 0;
     }
 
     /// <summary>Returns how many steps in a row have failed.</summary>
@@ -118,8 +125,10 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
             _step = null;
             _failedAt = node.Clock.GetUtcNow();
             _error = OneLine.Of(ReasonOf(cause));
-            if (node.StoreFault is not null) _failures = 0;
-            if (_failures++ == 0) _failingSince = Stopwatch.GetTimestamp();
+            if (node.StoreFault is not null)
+                _failures = 0;
+            if (_failures++ == 0)
+                _failingSince = Stopwatch.GetTimestamp();
             var isOwn = HasLasted || (node.StoreFault is null && !StoreErrors.IsOutage(cause));
             if (isOwn && (_loggedAt is not { } last || Stopwatch.GetElapsedTime(last) >= s_logEvery))
             {
@@ -133,13 +142,16 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     }
 
     /// <summary>Findings and the status need no sign-in, and the message of an unexpected exception may quote what users wrote.</summary>
-    private static string ReasonOf(Exception cause) => StoreErrors.DriverErrorIn(cause) switch
-    {
-        DbException driver => $"{StoreErrors.Describe(driver)}.",
-        _ when cause is IOException or UnauthorizedAccessException or TimeoutException => $"{StoreErrors.WithCauses(cause).TrimEnd('.')}.",
-        _ when cause.GetType().Namespace?.StartsWith(nameof(ActorCluster), StringComparison.Ordinal) == true => cause.Message,
-        _ => $"{cause.GetType().Name}. The node's log has the details.",
-    };
+    private static string ReasonOf(Exception cause) =>
+        StoreErrors.DriverErrorIn(cause) switch
+        {
+            DbException driver => $"{StoreErrors.Describe(driver)}.",
+            _ when cause is IOException or UnauthorizedAccessException or TimeoutException =>
+                $"{StoreErrors.WithCauses(cause).TrimEnd('.')}.",
+            _ when cause.GetType().Namespace?.StartsWith(nameof(ActorCluster), StringComparison.Ordinal) == true =>
+                cause.Message,
+            _ => $"{cause.GetType().Name}. The node's log has the details.",
+        };
 
     [LoggerMessage(1070, LogLevel.Warning, "{Failure} It is retried, and further failures are logged once a minute.")]
     private static partial void Fails(ILogger log, Exception cause, string failure);

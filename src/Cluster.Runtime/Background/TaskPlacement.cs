@@ -13,7 +13,8 @@ internal static class TaskPlacement
     /// <param name="allKnowDrains">False while a node of 0.3.0 or older runs, which would still take the first for the chosen one.</param>
     public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allKnowDrains)
     {
-        if (candidates is not [var first, ..]) return null;
+        if (candidates is not [var first, ..])
+            return null;
         return allKnowDrains ? candidates.FirstOrDefault(member => member.FreeBy is null) ?? first : first;
     }
 
@@ -28,7 +29,8 @@ internal static class TaskPlacement
     public static Incarnation? OldestWith(NodeState node, string capability) =>
         Among(node, node.Snapshot.Members.Where(member => member.Has(capability)));
 
-    public static bool IsSelf(this NodeState node, Incarnation? member) => member is not null && member.Id == node.Membership?.Self.Id;
+    public static bool IsSelf(this NodeState node, Incarnation? member) =>
+        member is not null && member.Id == node.Membership?.Self.Id;
 
     /// <summary>For work that all its nodes share: true unless this one drains, and another with the same roles does not.</summary>
     /// <param name="node">This node.</param>

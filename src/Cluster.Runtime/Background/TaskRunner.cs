@@ -21,15 +21,15 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
     public IEnumerable<BackgroundTaskStatus> Status => Here.Select(task => task.Status);
 
     /// <summary>During an outage, the node reports that instead.</summary>
-    public IEnumerable<Finding> Findings => node.StoreFault is null ? Here.Select(task => task.Finding).OfType<Finding>() : [];
+    public IEnumerable<Finding> Findings =>
+        node.StoreFault is null ? Here.Select(task => task.Finding).OfType<Finding>() : [];
 
     /// <summary>Takes steps until it is stopped. A controller calls it for one term.</summary>
     /// <exception cref="OperationCanceledException">It was stopped.</exception>
-    public Task RunAsync(BackgroundTask task, CancellationToken stop) => WatchAsync(
-        new TaskHealth(task.Name, task.Consequence, node, log) { IsHere = task.IsHere },
-        async health =>
+    public Task RunAsync(BackgroundTask task, CancellationToken stop) =>
+        WatchAsync(new TaskHealth(task.Name, task.Consequence, node, log) { IsHere = task.IsHere }, async health =>
         {
-            for (var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero); ;)
+            for (var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero); ; )
             {
                 await PauseAsync(task, pause, stop).ConfigureAwait(false);
                 pause = await StepAsync(task, health, stop).ConfigureAwait(false);
@@ -46,10 +46,12 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         while (task.IsUrgent is not null && pause - task.Clock.GetElapsedTime(since) > s_urgentWithin)
         {
             await Task.Delay(s_urgentWithin, task.Clock, stop).ConfigureAwait(false);
-            if (task.IsUrgent()) return;
+            if (task.IsUrgent())
+                return;
         }
 
-        if (task.IsUrgent is not null) pause -= task.Clock.GetElapsedTime(since);
+        if (task.IsUrgent is not null)
+            pause -= task.Clock.GetElapsedTime(since);
 
         // Also without a pause, the step goes to the thread pool: the caller may be a controller's host, which must not be blocked.
         await Task.Delay(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, task.Clock, stop)

@@ -11,9 +11,11 @@ internal static partial class ByteSize
     /// <summary>Of <c>25 MB</c>, <c>1.5g</c>, <c>1,5 GiB</c> or <c>20,000</c>; null for any other text.</summary>
     public static long? Parse(string text)
     {
-        if (Size().Match(text.Trim()) is not { Success: true } match) return null;
+        if (Size().Match(text.Trim()) is not { Success: true } match)
+            return null;
         var number = TypedValues.Ungrouped(match.Groups[1].Value.Trim()).Replace(',', '.');
-        if (!double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var amount)) return null;
+        if (!double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var amount))
+            return null;
         var power = match.Groups[2].Success
             ? Prefixes.IndexOf(char.ToUpperInvariant(match.Groups[2].Value[0]), StringComparison.Ordinal) + 1
             : 0;
@@ -27,6 +29,9 @@ internal static partial class ByteSize
         return string.Create(CultureInfo.InvariantCulture, $"{bytes / Math.Pow(1_024, power):0.#} {unit}");
     }
 
-    [GeneratedRegex(@"^([0-9][0-9.,_'\s]*)(?:([kmgt])i?)?(?:b|bytes?|o)?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^([0-9][0-9.,_'\s]*)(?:([kmgt])i?)?(?:b|bytes?|o)?$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Size();
 }

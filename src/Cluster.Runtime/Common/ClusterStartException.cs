@@ -9,9 +9,7 @@ public sealed class ClusterStartException : Exception
 {
     /// <summary>Refused at start.</summary>
     public ClusterStartException(string message, Exception? cause = null)
-        : this(ExitCodes.Refused, message, cause)
-    {
-    }
+        : this(ExitCodes.Refused, message, cause) { }
 
     /// <param name="exitCode">With which the process is to end.</param>
     /// <param name="message">One line for each fault.</param>

@@ -37,10 +37,28 @@ namespace ActorCluster.Hosting;
 /// An alarm: the first exception that the application's own policy threw in this incarnation; null if it has thrown none.
 /// </param>
 public sealed record ClusterStatus(
-    string Node, long Incarnation, string Mode, string Store, string? StoreFault, long View, ImmutableArray<MemberStatusLine> Members, ImmutableArray<ShardStatusLine> Shards,
+    string Node,
+    long Incarnation,
+    string Mode,
+    string Store,
+    string? StoreFault,
+    long View,
+    ImmutableArray<MemberStatusLine> Members,
+    ImmutableArray<ShardStatusLine> Shards,
     ImmutableArray<SingletonStatus> Singletons,
-    ImmutableArray<string> JoinBlockedBy, ImmutableArray<string> LastDecisions, string? LastEnd, int ActiveEntities, int UncommittedRows, ImmutableArray<WitnessStatusLine> Witnesses,
-    ImmutableArray<BrokenLinkLine> BrokenLinks, SettingsStatus Settings, int FailingTimers, ImmutableArray<string> LacksAssentOf, double PoolDelaySeconds, string? PolicyFault = null)
+    ImmutableArray<string> JoinBlockedBy,
+    ImmutableArray<string> LastDecisions,
+    string? LastEnd,
+    int ActiveEntities,
+    int UncommittedRows,
+    ImmutableArray<WitnessStatusLine> Witnesses,
+    ImmutableArray<BrokenLinkLine> BrokenLinks,
+    SettingsStatus Settings,
+    int FailingTimers,
+    ImmutableArray<string> LacksAssentOf,
+    double PoolDelaySeconds,
+    string? PolicyFault = null
+)
 {
     /// <summary>The problems that this node has found with itself, the database or the settings; faults come first.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
@@ -60,7 +78,16 @@ public sealed record ClusterStatus(
 /// <param name="Sick">
 /// It says that its thread pool hangs: its shards are handed off to others, unless half of the members or more are sick.
 /// </param>
-public sealed record MemberStatusLine(string Name, long Incarnation, string Status, bool Reachable, string Link, string Clients, string DownReason, bool Sick)
+public sealed record MemberStatusLine(
+    string Name,
+    long Incarnation,
+    string Status,
+    bool Reachable,
+    string Link,
+    string Clients,
+    string DownReason,
+    bool Sick
+)
 {
     /// <summary>By when an operator wants it to have no shards (<see cref="IDrains"/>); null: nobody does.</summary>
     public DateTimeOffset? EmptyBy { get; init; }

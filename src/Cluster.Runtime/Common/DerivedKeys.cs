@@ -13,8 +13,10 @@ internal static class DerivedKeys
     /// <summary>A node needs about six keys for each secret.</summary>
     private const int KeptMax = 256;
 
-    private static readonly ConcurrentDictionary<(string Secret, string Purpose, int Rounds, int Length), Lazy<ImmutableArray<byte>>>
-        s_kept = new();
+    private static readonly ConcurrentDictionary<
+        (string Secret, string Purpose, int Rounds, int Length),
+        Lazy<ImmutableArray<byte>>
+    > s_kept = new();
 
     /// <param name="secret">One secret, not a list.</param>
     /// <param name="purpose">The salt, so that each use has a key of its own.</param>
@@ -22,10 +24,19 @@ internal static class DerivedKeys
     /// <param name="length">The key's length in bytes.</param>
     public static ImmutableArray<byte> Of(string secret, string purpose, int rounds, int length)
     {
-        if (s_kept.Count >= KeptMax) s_kept.Clear();
+        if (s_kept.Count >= KeptMax)
+            s_kept.Clear();
         return s_kept.GetOrAdd((secret, purpose, rounds, length), new Lazy<ImmutableArray<byte>>(Derive)).Value;
 
-        ImmutableArray<byte> Derive() => ImmutableArray.Create(Rfc2898DeriveBytes.Pbkdf2(
-            Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(purpose), rounds, HashAlgorithmName.SHA256, length));
+        ImmutableArray<byte> Derive() =>
+            ImmutableArray.Create(
+                Rfc2898DeriveBytes.Pbkdf2(
+                    Encoding.UTF8.GetBytes(secret),
+                    Encoding.UTF8.GetBytes(purpose),
+                    rounds,
+                    HashAlgorithmName.SHA256,
+                    length
+                )
+            );
     }
 }

@@ -18,9 +18,11 @@ internal static class FaultPoints
     /// <summary>Throws the injected failure, if there is one.</summary>
     public static void Pass(string action, string subject)
     {
-        if (FailureOf(action, subject) is { } failure) throw failure;
+        if (FailureOf(action, subject) is { } failure)
+            throw failure;
     }
 
     /// <summary>For an operation that reports its failure by a result.</summary>
-    public static Exception? FailureOf(string action, string subject) => s_injector.Value?.Invoke(new FaultPoint(action, subject));
+    public static Exception? FailureOf(string action, string subject) =>
+        s_injector.Value?.Invoke(new FaultPoint(action, subject));
 }

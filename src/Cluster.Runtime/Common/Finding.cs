@@ -25,5 +25,6 @@ public sealed record Finding(string Kind, bool IsFault, string Text)
 
     internal static Finding OfSettings(string text) => new("settings", IsFault: false, text);
 
-    internal static Finding OfDamage(string what) => new(Damaged, IsFault: true, $"The database is damaged: {what}. Restore a backup.");
+    internal static Finding OfDamage(string what) =>
+        new(Damaged, IsFault: true, $"The database is damaged: {what}. Restore a backup.");
 }

@@ -5,8 +5,17 @@ internal static class FormerSettings
 {
     private static readonly string[] s_keys =
     [
-        "AllowPlaintext", "Times", "Node:ControlLink", "Node:ExitWithin", "Limits:Mailbox", "Limits:FrameBytes", "Retention:Logs", "Retention:DownMembers",
-        "Downing:Unstable", "Downing:BrokenEdges", "Downing:Failsafe",
+        "AllowPlaintext",
+        "Times",
+        "Node:ControlLink",
+        "Node:ExitWithin",
+        "Limits:Mailbox",
+        "Limits:FrameBytes",
+        "Retention:Logs",
+        "Retention:DownMembers",
+        "Downing:Unstable",
+        "Downing:BrokenEdges",
+        "Downing:Failsafe",
     ];
 
     /// <param name="key">Below the section, as <c>Node:ControlLink</c>.</param>

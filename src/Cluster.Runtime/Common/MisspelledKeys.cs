@@ -12,10 +12,13 @@ internal static class MisspelledKeys
     public static IEnumerable<string> Warnings(IConfiguration configuration, string section, object options)
     {
         var known = OptionValues.Of(options, section).Select(setting => setting.Key).ToList();
-        var meant = known.Concat(known.Where(SecretFiles.IsSecret).Select(key => $"{key}File")).DistinctBy(Letters).ToDictionary(Letters);
-        return
-            from setting in configuration.AsEnumerable()
-            where setting.Value is not null && !setting.Key.StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase)
+        var meant = known
+            .Concat(known.Where(SecretFiles.IsSecret).Select(key => $"{key}File"))
+            .DistinctBy(Letters)
+            .ToDictionary(Letters);
+        return from setting in configuration.AsEnumerable()
+            where
+                setting.Value is not null && !setting.Key.StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase)
             let key = meant.GetValueOrDefault(Letters(setting.Key))
             where key is not null && configuration[key] is null
             orderby setting.Key

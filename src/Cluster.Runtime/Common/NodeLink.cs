@@ -11,12 +11,19 @@ internal readonly record struct NodeLink(string Host, int Port)
     public static bool TryParse(string text, out NodeLink link)
     {
         link = default;
-        if (text.LastIndexOf(':') is not (> 0 and var colon) || !ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)) return false;
+        if (
+            text.LastIndexOf(':') is not (> 0 and var colon)
+            || !ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+        )
+            return false;
         var host = text[..colon];
         // Without brackets the end of an IPv6 address would pass for a port.
-        if (host is ['[', .. var address, ']'] && address.Contains(':', StringComparison.Ordinal)) host = address;
-        else if (host.Contains(':', StringComparison.Ordinal)) return false;
-        if (Uri.CheckHostName(host) == UriHostNameType.Unknown) return false;
+        if (host is ['[', .. var address, ']'] && address.Contains(':', StringComparison.Ordinal))
+            host = address;
+        else if (host.Contains(':', StringComparison.Ordinal))
+            return false;
+        if (Uri.CheckHostName(host) == UriHostNameType.Unknown)
+            return false;
         link = new NodeLink(host, port);
         return true;
     }
@@ -24,7 +31,8 @@ internal readonly record struct NodeLink(string Host, int Port)
     /// <summary>Why this process cannot listen there, found before anything else begins; null if it can.</summary>
     public static string? FaultOf(string key, string text)
     {
-        if (!TryParse(text, out var link) || link.Port == 0) return null;
+        if (!TryParse(text, out var link) || link.Port == 0)
+            return null;
         try
         {
             var address = IPAddress.TryParse(link.Host, out var literal) ? literal : Dns.GetHostAddresses(link.Host)[0];

@@ -11,8 +11,14 @@ internal static class OneLine
         var line = new StringBuilder();
         foreach (var rune in text.EnumerateRunes())
         {
-            if (line.Length >= lengthMax) return line.Append('…').ToString();
-            var isObeyed = Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+            if (line.Length >= lengthMax)
+                return line.Append('…').ToString();
+            var isObeyed =
+                Rune.GetUnicodeCategory(rune)
+                is UnicodeCategory.Control
+                    or UnicodeCategory.Format
+                    or UnicodeCategory.LineSeparator
+                    or UnicodeCategory.ParagraphSeparator;
             line.Append(isObeyed ? " " : rune.ToString());
         }
         return line.ToString();

@@ -6,5 +6,7 @@ internal static class PlainName
     public const string Mend = "give 1 to 64 letters, digits, '-', '_' or '.', the first a letter or digit";
 
     public static bool Is(string name) =>
-        name.Length is >= 1 and <= 64 && char.IsAsciiLetterOrDigit(name[0]) && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.');
+        name.Length is >= 1 and <= 64
+        && char.IsAsciiLetterOrDigit(name[0])
+        && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.');
 }

@@ -4,7 +4,8 @@ namespace ActorCluster.Common;
 /// <param name="first">The first pause.</param>
 internal sealed class RestartPause(TimeSpan first)
 {
-    public static readonly TimeSpan Longest = TimeSpan.FromSeconds(30), Well = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan Longest = TimeSpan.FromSeconds(30),
+        Well = TimeSpan.FromMinutes(1);
 
     private TimeSpan _next;
 

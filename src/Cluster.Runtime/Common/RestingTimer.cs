@@ -31,11 +31,13 @@ internal sealed class RestingTimer : IAsyncDisposable
     /// <summary>There is new work, so the next tick comes within the short period.</summary>
     public void Wake()
     {
-        if (_isWoken) return;
+        if (_isWoken)
+            return;
         lock (_lock)
         {
             _isWoken = true;
-            if (_isResting) _timer.Change(Beat.Until(_busy), _busy);
+            if (_isResting)
+                _timer.Change(Beat.Until(_busy), _busy);
             _isResting = false;
         }
     }
@@ -45,12 +47,14 @@ internal sealed class RestingTimer : IAsyncDisposable
     private void Tick()
     {
         var hasWork = _tick();
-        if (hasWork) Wake();
+        if (hasWork)
+            Wake();
         lock (_lock)
         {
             _quiet = _isWoken ? 0 : Math.Min(_quiet + 1, QuietTicks);
             _isWoken = false;
-            if (_quiet < QuietTicks || _isResting) return;
+            if (_quiet < QuietTicks || _isResting)
+                return;
             _isResting = true;
             _timer.Change(Beat.Until(_resting), _resting);
         }

@@ -10,9 +10,12 @@ internal static class SecretFiles
 
     /// <summary>The setting whose file a key names, as <c>Secret</c> for <c>SecretFile</c> or <c>Secret_FILE</c>; null for any other key.</summary>
     public static string? SettingOf(string key) =>
-        key.EndsWith("File", StringComparison.OrdinalIgnoreCase) && key[..^4].TrimEnd('_') is var name && IsSecret(name) ? name : null;
+        key.EndsWith("File", StringComparison.OrdinalIgnoreCase) && key[..^4].TrimEnd('_') is var name && IsSecret(name)
+            ? name
+            : null;
 
-    public static bool IsSecret(string key) => s_secrets.Any(secret => key.EndsWith(secret, StringComparison.OrdinalIgnoreCase));
+    public static bool IsSecret(string key) =>
+        s_secrets.Any(secret => key.EndsWith(secret, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether a section gives a secret, by itself or in a file.</summary>
     public static bool IsGiven(IConfiguration section, string key) =>
@@ -25,7 +28,11 @@ internal static class SecretFiles
     {
         // The path is not quoted: the secret itself may have been given here by mistake.
         if (!File.Exists(path))
-            throw new ClusterStartException($"{key} names no file that this process can see. Give the path of the file that holds the secret.");
-        return ForeignFile.Read(path).Text.Trim() is { Length: > 0 } secret ? secret : throw new ClusterStartException($"{key} names {path}, which is empty.");
+            throw new ClusterStartException(
+                $"{key} names no file that this process can see. Give the path of the file that holds the secret."
+            );
+        return ForeignFile.Read(path).Text.Trim() is { Length: > 0 } secret
+            ? secret
+            : throw new ClusterStartException($"{key} names {path}, which is empty.");
     }
 }

@@ -25,7 +25,8 @@ internal static class ThreadPoolGuard
     /// <summary>Starts the one guard of this process.</summary>
     public static void Start()
     {
-        if (Interlocked.Exchange(ref s_isStarted, 1) == 0) new Thread(Watch) { IsBackground = true, Name = "pool guard" }.Start();
+        if (Interlocked.Exchange(ref s_isStarted, 1) == 0)
+            new Thread(Watch) { IsBackground = true, Name = "pool guard" }.Start();
     }
 
     /// <summary>How many threads a pool needs in which work has waited for a whole look.</summary>
@@ -34,7 +35,9 @@ internal static class ThreadPoolGuard
     /// <param name="waiting">Work items in its queue.</param>
     /// <returns>Null if no more than it has.</returns>
     public static int? Needed(int busy, int runnable, long waiting) =>
-        busy >= Small && 2 * runnable > busy ? null : (int)Math.Min(ThreadsMax, busy + Math.Min(waiting, Math.Max(busy, StepMin)));
+        busy >= Small && 2 * runnable > busy
+            ? null
+            : (int)Math.Min(ThreadsMax, busy + Math.Min(waiting, Math.Max(busy, StepMin)));
 
     private static void Watch()
     {
@@ -45,8 +48,13 @@ internal static class ThreadPoolGuard
         {
             Thread.Sleep(LookEvery);
             ThreadPool.GetMinThreads(out var minimum, out var ports);
-            if (minimum != raised) own = minimum; // The application's, which it may change at any time.
-            if (IsHeldUp() && Needed(BusyThreads(), RunnableThreads(), ThreadPool.PendingWorkItemCount) is { } needed && needed > minimum)
+            if (minimum != raised)
+                own = minimum; // The application's, which it may change at any time.
+            if (
+                IsHeldUp()
+                && Needed(BusyThreads(), RunnableThreads(), ThreadPool.PendingWorkItemCount) is { } needed
+                && needed > minimum
+            )
             {
                 ThreadPool.GetMaxThreads(out var maximum, out _);
                 raised = Math.Min(needed, maximum);
@@ -64,8 +72,10 @@ internal static class ThreadPoolGuard
     /// <summary>Whether an item that was queued at the last look still waits. An idle pool is not woken.</summary>
     private static bool IsHeldUp()
     {
-        if (s_isProbeWaiting) return true;
-        if (ThreadPool.PendingWorkItemCount == 0) return false;
+        if (s_isProbeWaiting)
+            return true;
+        if (ThreadPool.PendingWorkItemCount == 0)
+            return false;
         s_isProbeWaiting = true;
         ThreadPool.UnsafeQueueUserWorkItem(static _ => s_isProbeWaiting = false, 0, preferLocal: false);
         return false;
@@ -84,9 +94,17 @@ internal static class ThreadPoolGuard
         try
         {
             using var process = Process.GetCurrentProcess();
-            return process.Threads.Cast<ProcessThread>().Count(thread => thread.ThreadState is ThreadState.Running or ThreadState.Ready) - 1;
+            return process
+                    .Threads.Cast<ProcessThread>()
+                    .Count(thread => thread.ThreadState is ThreadState.Running or ThreadState.Ready) - 1;
         }
-        catch (Exception cause) when (cause is System.ComponentModel.Win32Exception or InvalidOperationException or NotSupportedException or IOException)
+        catch (Exception cause)
+            when (cause
+                    is System.ComponentModel.Win32Exception
+                        or InvalidOperationException
+                        or NotSupportedException
+                        or IOException
+            )
         {
             return 0; // Where the system does not tell, too many threads are the lesser harm.
         }

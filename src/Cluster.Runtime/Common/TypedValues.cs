@@ -10,22 +10,29 @@ internal static partial class TypedValues
     /// <summary>The value of that type that a text stands for; null when it stands for none.</summary>
     public static object? Read(Type type, string text)
     {
-        if (type == typeof(string)) return text;
+        if (type == typeof(string))
+            return text;
         // A number is no name of a choice, though the converter would take it for one.
         if (type.IsEnum)
         {
-            var name = Array.Find(Enum.GetNames(type), n => n.Equals(string.Concat(text.Split('-', '_', ' ')), StringComparison.OrdinalIgnoreCase));
+            var name = Array.Find(Enum.GetNames(type), n =>
+                n.Equals(string.Concat(text.Split('-', '_', ' ')), StringComparison.OrdinalIgnoreCase)
+            );
             return name is null ? null : Enum.Parse(type, name);
         }
 
-        if (type == typeof(bool)) return Switch(text);
-        if (type == typeof(TimeSpan) && Duration(text) is { } duration) return duration;
-        if (type == typeof(int) || type == typeof(long)) text = Ungrouped(text);
+        if (type == typeof(bool))
+            return Switch(text);
+        if (type == typeof(TimeSpan) && Duration(text) is { } duration)
+            return duration;
+        if (type == typeof(int) || type == typeof(long))
+            text = Ungrouped(text);
         try
         {
             return TypeDescriptor.GetConverter(type).ConvertFromInvariantString(text);
         }
-        catch (Exception cause) when (cause is FormatException or OverflowException or ArgumentException or NotSupportedException)
+        catch (Exception cause)
+            when (cause is FormatException or OverflowException or ArgumentException or NotSupportedException)
         {
             return null;
         }
@@ -40,52 +47,70 @@ internal static partial class TypedValues
         : type.IsEnum ? string.Join(" or ", Enum.GetNames(type))
         : "a text";
 
-    public static bool? Switch(string text) => text.ToLowerInvariant() switch
-    {
-        "true" or "yes" or "on" => true,
-        "false" or "no" or "off" => false,
-        _ => null,
-    };
+    public static bool? Switch(string text) =>
+        text.ToLowerInvariant() switch
+        {
+            "true" or "yes" or "on" => true,
+            "false" or "no" or "off" => false,
+            _ => null,
+        };
 
     /// <summary>A time with units, such as <c>90s</c>, <c>1.5 hours</c> or <c>1h 30m</c>; null for any other text.</summary>
     public static TimeSpan? Duration(string text)
     {
         var parts = Amount().Matches(text);
-        if (parts.Count == 0 || parts.Sum(part => part.Length) != text.Length) return null;
+        if (parts.Count == 0 || parts.Sum(part => part.Length) != text.Length)
+            return null;
         var seconds = 0.0;
         foreach (Match part in parts)
         {
-            if (SecondsOf(part.Groups[2].Value.ToLowerInvariant()) is not { } unit
-                || !double.TryParse(Ungrouped(part.Groups[1].Value), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var amount)) return null;
+            if (
+                SecondsOf(part.Groups[2].Value.ToLowerInvariant()) is not { } unit
+                || !double.TryParse(
+                    Ungrouped(part.Groups[1].Value),
+                    NumberStyles.AllowDecimalPoint,
+                    CultureInfo.InvariantCulture,
+                    out var amount
+                )
+            )
+                return null;
             seconds += amount * unit;
         }
 
-        return seconds < TimeSpan.MaxValue.TotalSeconds / 2 ? TimeSpan.FromMilliseconds(Math.Round(seconds * 1_000)) : null;
+        return seconds < TimeSpan.MaxValue.TotalSeconds / 2
+            ? TimeSpan.FromMilliseconds(Math.Round(seconds * 1_000))
+            : null;
     }
 
     /// <summary>How .NET has read a time without a unit, where people mostly mean something else; null where it is plain.</summary>
-    public static string? Surprise(string text, TimeSpan read) => read == TimeSpan.Zero || Duration(text) is not null ? null : text.Split(':') switch
-    {
-        [_] when !text.Contains('.', StringComparison.Ordinal) => $"{read.Days} days",
-        [var hours, _] when !hours.Contains('.', StringComparison.Ordinal) => $"{read.Hours} hours and {read.Minutes} minutes",
-        [var first, _, _] when int.TryParse(first, out var days) && days >= 24 => $"{days} days",
-        _ => null,
-    };
+    public static string? Surprise(string text, TimeSpan read) =>
+        read == TimeSpan.Zero || Duration(text) is not null
+            ? null
+            : text.Split(':') switch
+            {
+                [_] when !text.Contains('.', StringComparison.Ordinal) => $"{read.Days} days",
+                [var hours, _] when !hours.Contains('.', StringComparison.Ordinal) =>
+                    $"{read.Hours} hours and {read.Minutes} minutes",
+                [var first, _, _] when int.TryParse(first, out var days) && days >= 24 => $"{days} days",
+                _ => null,
+            };
 
     /// <summary>Without separators of thousands, as in <c>20,000</c>.</summary>
-    public static string Ungrouped(string text) => Grouped().IsMatch(text) ? string.Concat(text.Where(char.IsAsciiDigit)) : text;
+    public static string Ungrouped(string text) =>
+        Grouped().IsMatch(text) ? string.Concat(text.Where(char.IsAsciiDigit)) : text;
 
-    private static double? SecondsOf(string unit) => unit switch
-    {
-        "ms" or "msec" or "millisecond" or "milliseconds" => 0.001,
-        "s" or "sec" or "secs" or "second" or "seconds" => 1,
-        "m" or "min" or "mins" or "minute" or "minutes" => 60,
-        "h" or "hr" or "hrs" or "hour" or "hours" => 3_600,
-        "d" or "day" or "days" => 86_400,
-        "w" or "week" or "weeks" => 7 * 86_400,
-        "y" or "year" or "years" => 365 * 86_400,
-        _ => null,
-    };
+    private static double? SecondsOf(string unit) =>
+        unit switch
+        {
+            "ms" or "msec" or "millisecond" or "milliseconds" => 0.001,
+            "s" or "sec" or "secs" or "second" or "seconds" => 1,
+            "m" or "min" or "mins" or "minute" or "minutes" => 60,
+            "h" or "hr" or "hrs" or "hour" or "hours" => 3_600,
+            "d" or "day" or "days" => 86_400,
+            "w" or "week" or "weeks" => 7 * 86_400,
+            "y" or "year" or "years" => 365 * 86_400,
+            _ => null,
+        };
 
     [GeneratedRegex(@"([0-9][0-9.,_]*)\s*([A-Za-z]+)\s*")]
     private static partial Regex Amount();

@@ -13,6 +13,8 @@ internal static class Volumes
     {
         var separator = system == OSPlatform.Windows ? '\\' : '/';
         var comparison = system == OSPlatform.Linux ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
-        return mounts.Where(mount => (path + separator).StartsWith(mount.TrimEnd(separator) + separator, comparison)).MaxBy(mount => mount.Length);
+        return mounts
+            .Where(mount => (path + separator).StartsWith(mount.TrimEnd(separator) + separator, comparison))
+            .MaxBy(mount => mount.Length);
     }
 }

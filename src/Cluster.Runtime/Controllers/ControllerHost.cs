@@ -28,12 +28,29 @@ internal sealed class ControllerHost : IAsyncDisposable
     private volatile bool _isToldToStop;
     private volatile bool _isOver;
 
-    public ControllerHost(ImmutableArray<ControllerSetup> setups, MembershipAgent membership, StoreAddress store, ControllerTimes times, IServiceScopeFactory scopes, EventWriter chronicle, ILogger log)
+    public ControllerHost(
+        ImmutableArray<ControllerSetup> setups,
+        MembershipAgent membership,
+        StoreAddress store,
+        ControllerTimes times,
+        IServiceScopeFactory scopes,
+        EventWriter chronicle,
+        ILogger log
+    )
     {
         (_membership, _times, _log, Store) = (membership, times, log, new ControllerStore(store));
         _seats =
         [
-            .. setups.Select(setup => new ControllerSeat(setup, times, Store, membership.Self, scopes, Wake, Environment.FailFast, log)
+            .. setups.Select(setup => new ControllerSeat(
+                setup,
+                times,
+                Store,
+                membership.Self,
+                scopes,
+                Wake,
+                Environment.FailFast,
+                log
+            )
             {
                 Came = (term, why) => chronicle.Note(db => NoteAsync(store, db, setup.Plan, term, why)),
             }),
@@ -51,14 +68,19 @@ internal sealed class ControllerHost : IAsyncDisposable
     public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
 
     /// <summary>This node is a member, and does not leave.</summary>
-    private bool MayHost => _isHosting && !_isLeaving && !_membership.Ended.IsCompleted
+    private bool MayHost =>
+        _isHosting
+        && !_isLeaving
+        && !_membership.Ended.IsCompleted
         && _membership.Snapshot.Find(_membership.Self.Id) is { State: IncarnationState.Up };
 
     /// <summary>For the diagnostics.</summary>
     public IEnumerable<string> Warnings =>
         from seat in _seats
         join row in Rows on seat.Plan.Name equals row.Name
-        where seat.Plan.WaitsForItsNode(row, _membership.Snapshot) && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
+        where
+            seat.Plan.WaitsForItsNode(row, _membership.Snapshot)
+            && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
         select $"The controller {row.Name} runs nowhere: by Cluster:Failover it waits for {row.Node}. Start that node, or switch it.";
 
     /// <summary>How things stand, for people.</summary>
@@ -67,8 +89,17 @@ internal sealed class ControllerHost : IAsyncDisposable
         var (rows, snapshot) = (Rows, _membership.Snapshot);
         return
         [
-            .. _seats.Select(seat => seat.Plan).Select(plan => (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name)))
-                .Select(s => new SingletonStatus(s.Plan.Name, s.Row.IncarnationId == 0 ? "" : s.Row.Node, s.Row.Token, [.. s.Plan.Succession(snapshot, s.Row).Select(row => row.Name)])),
+            .. _seats
+                .Select(seat => seat.Plan)
+                .Select(plan =>
+                    (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name))
+                )
+                .Select(s => new SingletonStatus(
+                    s.Plan.Name,
+                    s.Row.IncarnationId == 0 ? "" : s.Row.Node,
+                    s.Row.Token,
+                    [.. s.Plan.Succession(snapshot, s.Row).Select(row => row.Name)]
+                )),
         ];
     }
 
@@ -82,7 +113,8 @@ internal sealed class ControllerHost : IAsyncDisposable
     /// <summary>Looks at the store now.</summary>
     public void Wake()
     {
-        if (_wake.CurrentCount == 0) _wake.Release();
+        if (_wake.CurrentCount == 0)
+            _wake.Release();
     }
 
     /// <summary>Ends all work here and lets others begin. Work that does not end is left to <see cref="DisposeAsync"/> after a while.</summary>
@@ -115,19 +147,22 @@ internal sealed class ControllerHost : IAsyncDisposable
                 isDone = !await TurnAsync().ConfigureAwait(false);
 
                 // It goes on reading, so that the proxies of singleton actors find the next host.
-                if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle)) _left.TrySetResult();
+                if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle))
+                    _left.TrySetResult();
             }
             catch (StoreUnavailableException)
             {
                 isDone = true; // The node tells of it. Terms end by themselves, and whoever leaves cannot give back its rows.
-                if (_isLeaving && _seats.All(seat => seat.Stop())) return;
+                if (_isLeaving && _seats.All(seat => seat.Stop()))
+                    return;
             }
             catch (Exception cause)
             {
                 _log.LookFailed(cause);
                 isDone = true;
             }
-            if (!isDone) continue;
+            if (!isDone)
+                continue;
             var isOneOfMany = _membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle);
             await _wake.WaitAsync(Beat.Until(_times.LookEvery * (isOneOfMany ? 2 : 1))).ConfigureAwait(false);
         }
@@ -143,9 +178,12 @@ internal sealed class ControllerHost : IAsyncDisposable
         {
             var row = rows.FirstOrDefault(r => r.Name == seat.Plan.Name);
             var (mayHost, isHost) = (MayHost && !seat.IsUnfit, row?.Hosts.Contains(_membership.Self.Id) == true);
-            if (mayHost && !isHost) goesOn |= await Store.EnterAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
-            if (!mayHost && isHost) goesOn |= await Store.LeaveAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
-            if (row is not null) goesOn |= await seat.TurnAsync(row, _membership.Snapshot, mayHost, _isToldToStop).ConfigureAwait(false);
+            if (mayHost && !isHost)
+                goesOn |= await Store.EnterAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            if (!mayHost && isHost)
+                goesOn |= await Store.LeaveAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            if (row is not null)
+                goesOn |= await seat.TurnAsync(row, _membership.Snapshot, mayHost, _isToldToStop).ConfigureAwait(false);
         }
         return goesOn;
     }
@@ -154,9 +192,14 @@ internal sealed class ControllerHost : IAsyncDisposable
     {
         var node = _membership.Self.Name;
         await new HomeTable(store, db, HomeTable.Controller)
-            .WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why)).ConfigureAwait(false);
+            .WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why))
+            .ConfigureAwait(false);
         if (term > 1 && !plan.AlwaysFailsOver)
-            await new EventTable(store, db).AddAsync(new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")).ConfigureAwait(false);
+            await new EventTable(store, db)
+                .AddAsync(
+                    new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")
+                )
+                .ConfigureAwait(false);
     }
 
     private async Task WakeAtEndAsync()

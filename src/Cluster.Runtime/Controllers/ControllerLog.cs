@@ -11,19 +11,35 @@ internal static partial class ControllerLog
     [LoggerMessage(1102, LogLevel.Information, "Controller {Name} has ended term {Token} here")]
     public static partial void Ended(this ILogger log, string name, long token);
 
-    [LoggerMessage(1103, LogLevel.Warning, "Controller {Name} loses term {Token}: it could not be renewed, or is another node's")]
+    [LoggerMessage(
+        1103,
+        LogLevel.Warning,
+        "Controller {Name} loses term {Token}: it could not be renewed, or is another node's"
+    )]
     public static partial void Loses(this ILogger log, string name, long token);
 
     [LoggerMessage(1104, LogLevel.Error, "Controller {Name} failed; it restarts in {Pause}")]
     public static partial void Failed(this ILogger log, Exception cause, string name, TimeSpan pause);
 
-    [LoggerMessage(1105, LogLevel.Warning, "Controller {Name} has ended by itself; it restarts in {Pause}. Work that has nothing to do should wait for its CancellationToken")]
+    [LoggerMessage(
+        1105,
+        LogLevel.Warning,
+        "Controller {Name} has ended by itself; it restarts in {Pause}. Work that has nothing to do should wait for its CancellationToken"
+    )]
     public static partial void EndedByItself(this ILogger log, string name, TimeSpan pause);
 
-    [LoggerMessage(1106, LogLevel.Warning, "Controller {Name} does not end, {Seconds:0} s after it was told to. Nobody else begins before it has")]
+    [LoggerMessage(
+        1106,
+        LogLevel.Warning,
+        "Controller {Name} does not end, {Seconds:0} s after it was told to. Nobody else begins before it has"
+    )]
     public static partial void DoesNotEnd(this ILogger log, string name, double seconds);
 
-    [LoggerMessage(1108, LogLevel.Warning, "Controller {Name} runs nowhere: its hosts are {Hosts}, and none of them is a member. Start one, or correct Cluster:Controllers:{Name}:Hosts")]
+    [LoggerMessage(
+        1108,
+        LogLevel.Warning,
+        "Controller {Name} runs nowhere: its hosts are {Hosts}, and none of them is a member. Start one, or correct Cluster:Controllers:{Name}:Hosts"
+    )]
     public static partial void NobodyMay(this ILogger log, string name, string hosts);
 
     [LoggerMessage(1107, LogLevel.Error, "A check of the controllers failed and will be retried")]

@@ -24,23 +24,30 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
     public void Saw(ControllerRow row, MembershipSnapshot snapshot, string timeline, TimeSpan now)
     {
         // A wish is no sign of life of the holder. Another database may have gone back to a row that stood there long ago.
-        if (_row is null || (row.Token, row.Renewal) != (_row.Token, _row.Renewal) || timeline != _timeline) (_changedAt, _freeSince) = (now, null);
+        if (_row is null || (row.Token, row.Renewal) != (_row.Token, _row.Renewal) || timeline != _timeline)
+            (_changedAt, _freeSince) = (now, null);
         (_row, _timeline) = (row, timeline);
         _freeSince = ControllerRule.IsFree(row, now - _changedAt, snapshot, times, MayBeOld) ? _freeSince ?? now : null;
         _succession = plan.Succession(snapshot, row);
-        foreach (var gone in _upSince.Keys.Except(_succession.Select(entry => entry.Id)).ToList()) _upSince.Remove(gone);
-        foreach (var incarnation in _succession) _upSince.TryAdd(incarnation.Id, now);
+        foreach (var gone in _upSince.Keys.Except(_succession.Select(entry => entry.Id)).ToList())
+            _upSince.Remove(gone);
+        foreach (var incarnation in _succession)
+            _upSince.TryAdd(incarnation.Id, now);
     }
 
     /// <summary>What the rule is asked with. <see cref="Saw"/> comes before.</summary>
-    public ControllerSight Sight(long self, bool mayHost, OwnTerm? own, TimeSpan now) => new()
-    {
-        Row = _row!,
-        MayBeOld = MayBeOld,
-        Self = self,
-        MayHost = mayHost,
-        FreeFor = now - _freeSince,
-        Own = own,
-        Succession = [.. _succession.Select(row => new HostSight(row.Name, row.Id, now - _upSince[row.Id], plan.TierOf(row)))],
-    };
+    public ControllerSight Sight(long self, bool mayHost, OwnTerm? own, TimeSpan now) =>
+        new()
+        {
+            Row = _row!,
+            MayBeOld = MayBeOld,
+            Self = self,
+            MayHost = mayHost,
+            FreeFor = now - _freeSince,
+            Own = own,
+            Succession =
+            [
+                .. _succession.Select(row => new HostSight(row.Name, row.Id, now - _upSince[row.Id], plan.TierOf(row))),
+            ],
+        };
 }

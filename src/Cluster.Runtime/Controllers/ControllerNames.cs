@@ -15,7 +15,12 @@ internal static class ControllerNames
         for (var i = 0; i < work.Name.Length; i++)
         {
             // A word begins at a capital behind a small letter, and at the last capital of several: HTTPProbe is http-probe.
-            if (i > 0 && char.IsUpper(work.Name[i]) && (!char.IsUpper(work.Name[i - 1]) || (i + 1 < work.Name.Length && char.IsLower(work.Name[i + 1])))) name.Append('-');
+            if (
+                i > 0
+                && char.IsUpper(work.Name[i])
+                && (!char.IsUpper(work.Name[i - 1]) || (i + 1 < work.Name.Length && char.IsLower(work.Name[i + 1])))
+            )
+                name.Append('-');
             name.Append(char.ToLowerInvariant(work.Name[i]));
         }
         return name.ToString();

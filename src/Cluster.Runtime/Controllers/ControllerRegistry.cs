@@ -30,14 +30,20 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
 
     /// <exception cref="ClusterStartException">Its name or settings are invalid; one line for each fault.</exception>
     public void Add(
-        string name, Action<ControllerOptions>? configure, Func<IServiceProvider, IController> make,
-        bool alwaysFailsOver = false, Func<bool>? isUnfit = null)
+        string name,
+        Action<ControllerOptions>? configure,
+        Func<IServiceProvider, IController> make,
+        bool alwaysFailsOver = false,
+        Func<bool>? isUnfit = null
+    )
     {
         var options = new ControllerOptions();
         configure?.Invoke(options);
-        var faults = ClusterOptionsBinder.Bind(options, settings.GetSection($"{ISettingsRoot.Controllers}:{name}")).Faults
-            .AddRange(ControllerNames.Faults(name, options, Setups.Select(setup => setup.Plan.Name)));
-        if (!faults.IsEmpty) throw new ClusterStartException(string.Join('\n', faults));
+        var faults = ClusterOptionsBinder
+            .Bind(options, settings.GetSection($"{ISettingsRoot.Controllers}:{name}"))
+            .Faults.AddRange(ControllerNames.Faults(name, options, Setups.Select(setup => setup.Plan.Name)));
+        if (!faults.IsEmpty)
+            throw new ClusterStartException(string.Join('\n', faults));
 
         var plan = new ControllerPlan(name, options.HostList, options.Mode) { AlwaysFailsOver = alwaysFailsOver };
         Setups = Setups.Add(new ControllerSetup(plan, make, isUnfit));
@@ -49,10 +55,15 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
     {
         var names = Setups.Select(setup => setup.Plan.Name).ToList();
         var known = string.Join(", ", names.DefaultIfEmpty("none"));
-        var faults = settings.GetSection(ISettingsRoot.Controllers).GetChildren()
+        var faults = settings
+            .GetSection(ISettingsRoot.Controllers)
+            .GetChildren()
             .Where(section => !names.Contains(section.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(section => $"{section.Path} is for no controller of this program; it has {known}. Correct the name or remove it.")
+            .Select(section =>
+                $"{section.Path} is for no controller of this program; it has {known}. Correct the name or remove it."
+            )
             .ToList();
-        if (faults.Count > 0) throw new ClusterStartException(string.Join('\n', faults));
+        if (faults.Count > 0)
+            throw new ClusterStartException(string.Join('\n', faults));
     }
 }

@@ -10,7 +10,15 @@ namespace ActorCluster.Controllers;
 /// <param name="Renewal">Changes with each taking, renewal and release. Only whether it changes says something.</param>
 /// <param name="Wanted">Name of the node that it is to go to; empty for none.</param>
 /// <param name="Timeline">Of the database when the last term began or was renewed.</param>
-internal sealed record ControllerRow(string Name, string Node = "", long IncarnationId = 0, long Token = 0, long Renewal = 0, string Wanted = "", string Timeline = "")
+internal sealed record ControllerRow(
+    string Name,
+    string Node = "",
+    long IncarnationId = 0,
+    long Token = 0,
+    long Renewal = 0,
+    string Wanted = "",
+    string Timeline = ""
+)
 {
     /// <summary>The incarnations that have the controller and are ready to run it.</summary>
     public ImmutableArray<long> Hosts { get; init; } = [];

@@ -9,7 +9,16 @@ namespace ActorCluster.Controllers;
 
 /// <summary>One controller on this node: carries out what <see cref="ControllerRule"/> decides.</summary>
 /// <remarks>Not thread-safe.</remarks>
-internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes times, ControllerStore store, Incarnation self, IServiceScopeFactory scopes, Action wake, Action<string> endProcess, ILogger log)
+internal sealed class ControllerSeat(
+    ControllerSetup setup,
+    ControllerTimes times,
+    ControllerStore store,
+    Incarnation self,
+    IServiceScopeFactory scopes,
+    Action wake,
+    Action<string> endProcess,
+    ILogger log
+)
 {
     private readonly ControllerMemory _memory = new(setup.Plan, times);
     private readonly RestartPause _pause = new(TimeSpan.FromSeconds(0.5));
@@ -34,16 +43,24 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
 
     /// <summary>One step; true if the next should follow at once.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer. The next look at the row tells what came of it.</exception>
-    public async Task<bool> TurnAsync(ControllerRow row, MembershipSnapshot snapshot, bool mayHost, bool isToldToStop = false)
+    public async Task<bool> TurnAsync(
+        ControllerRow row,
+        MembershipSnapshot snapshot,
+        bool mayHost,
+        bool isToldToStop = false
+    )
     {
         var now = Now;
         _memory.Saw(row, snapshot, store.Timeline, now);
-        if (_work?.Ended.IsCompleted == true && (row.IncarnationId, row.Token) != (self.Id, _work.Term.Token)) _work = null;
+        if (_work?.Ended.IsCompleted == true && (row.IncarnationId, row.Token) != (self.Id, _work.Term.Token))
+            _work = null;
         LookAfterWork(now);
         var sight = _memory.Sight(self.Id, mayHost, Own(now), now) with
         {
             WaitsForItsNode = Plan.WaitsForItsNode(row, snapshot),
-            GivesBack = snapshot.Live.Options.Failover.GivesBackAt(TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)),
+            GivesBack = snapshot.Live.Options.Failover.GivesBackAt(
+                TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)
+            ),
         };
         WarnWhereNobodyMay(sight);
         switch (ControllerRule.Next(sight, Plan.ModeIn(snapshot), times))
@@ -58,16 +75,25 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
                 _work!.Stop();
                 return false; // Its end wakes the loop.
             case ControllerStep.Lose:
-                if (!_work!.Term.IsOver) log.Loses(Plan.Name, _work.Term.Token);
+                if (!_work!.Term.IsOver)
+                    log.Loses(Plan.Name, _work.Term.Token);
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store.ReleaseAsync(row, keepsName: !mayHost && !IsUnfit && (isToldToStop ? Plan.WaitsAfterStop(snapshot) : sight.WaitsForItsNode)).ConfigureAwait(false);
+                await store
+                    .ReleaseAsync(
+                        row,
+                        keepsName: !mayHost
+                            && !IsUnfit
+                            && (isToldToStop ? Plan.WaitsAfterStop(snapshot) : sight.WaitsForItsNode)
+                    )
+                    .ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:
-                return await store.WantAsync(
-                    row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name).ConfigureAwait(false);
+                return await store
+                    .WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name)
+                    .ConfigureAwait(false);
             case ControllerStep.Stay:
                 return await store.WantAsync(row, "").ConfigureAwait(false);
             default:
@@ -85,21 +111,32 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
     /// <summary>Nothing of it runs here when this returns.</summary>
     public async Task EndAsync()
     {
-        if (_work is not { } work) return;
+        if (_work is not { } work)
+            return;
         work.Lose();
         await work.Ended.ConfigureAwait(false);
     }
 
-    private OwnTerm? Own(TimeSpan now) => _work is { } work
-        ? new OwnTerm(work.Term.Token, work.Ended.IsCompleted, work.IsToldToStop, _beginsAgainAt is not { } at || now >= at, now - _renewedAt, now - _heldSince)
-        : null;
+    private OwnTerm? Own(TimeSpan now) =>
+        _work is { } work
+            ? new OwnTerm(
+                work.Term.Token,
+                work.Ended.IsCompleted,
+                work.IsToldToStop,
+                _beginsAgainAt is not { } at || now >= at,
+                now - _renewedAt,
+                now - _heldSince
+            )
+            : null;
 
     private void LookAfterWork(TimeSpan now)
     {
-        if (_work is not { } work) return;
+        if (_work is not { } work)
+            return;
         if (!work.Ended.IsCompleted)
         {
-            if (!work.IsToldToStop || now - _stopAt < times.SwitchWithin) return;
+            if (!work.IsToldToStop || now - _stopAt < times.SwitchWithin)
+                return;
             log.DoesNotEnd(Plan.Name, times.SwitchWithin.TotalSeconds);
             _stopAt = now;
         }
@@ -107,15 +144,18 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         {
             var pause = _pause.After(work.RanFor);
             _beginsAgainAt = now + pause;
-            if (work.Ended.Result is { } cause) log.Failed(cause, Plan.Name, pause);
-            else log.EndedByItself(Plan.Name, pause);
+            if (work.Ended.Result is { } cause)
+                log.Failed(cause, Plan.Name, pause);
+            else
+                log.EndedByItself(Plan.Name, pause);
         }
     }
 
     private void WarnWhereNobodyMay(ControllerSight sight)
     {
         var isMissed = sight.Succession.IsEmpty && sight.FreeFor >= times.MissedAfter;
-        if (isMissed && !_isMissed) log.NobodyMay(Plan.Name, Plan.Hosts.IsEmpty ? "all that have it" : string.Join(", ", Plan.Hosts));
+        if (isMissed && !_isMissed)
+            log.NobodyMay(Plan.Name, Plan.Hosts.IsEmpty ? "all that have it" : string.Join(", ", Plan.Hosts));
         _isMissed = isMissed;
     }
 
@@ -123,7 +163,8 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
     {
         var asked = Now; // Before the call: nobody else's wait can have begun earlier.
         var token = row.NextToken(store.Timeline);
-        if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false)) return false;
+        if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false))
+            return false;
         if (row.IncarnationId != self.Id)
         {
             _heldSince = asked;
@@ -146,7 +187,8 @@ internal sealed class ControllerSeat(ControllerSetup setup, ControllerTimes time
         }
         else
         {
-            if (!_work!.Term.IsOver) log.Loses(Plan.Name, row.Token);
+            if (!_work!.Term.IsOver)
+                log.Loses(Plan.Name, row.Token);
             _work.Lose(); // This incarnation is down, or another one holds the row.
         }
     }

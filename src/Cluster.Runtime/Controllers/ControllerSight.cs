@@ -39,7 +39,14 @@ internal sealed record ControllerSight
 /// <param name="MayBeginAgain">The pause after work that ended by itself is over.</param>
 /// <param name="RenewedFor">Since the last renewal was asked for.</param>
 /// <param name="HeldFor">Since this host took over from another one.</param>
-internal sealed record OwnTerm(long Token, bool HasEnded, bool IsToldToStop, bool MayBeginAgain, TimeSpan RenewedFor, TimeSpan HeldFor);
+internal sealed record OwnTerm(
+    long Token,
+    bool HasEnded,
+    bool IsToldToStop,
+    bool MayBeginAgain,
+    TimeSpan RenewedFor,
+    TimeSpan HeldFor
+);
 
 /// <summary>A member that may run it.</summary>
 /// <param name="Name">Of the node.</param>

@@ -10,7 +10,11 @@ internal sealed record ControllerTimes
     public static readonly ControllerTimes Default = new();
 
     /// <summary>There a process counts as ended that has lost its session and its links at once. One that lives finds out by its next renewal, before others take its row.</summary>
-    public static readonly ControllerTimes Postgres = new() { RenewEvery = TimeSpan.FromSeconds(0.5), DeadAfter = TimeSpan.FromSeconds(1.5) };
+    public static readonly ControllerTimes Postgres = new()
+    {
+        RenewEvery = TimeSpan.FromSeconds(0.5),
+        DeadAfter = TimeSpan.FromSeconds(1.5),
+    };
 
     /// <summary>Counts all of these times. A test of a single seat replaces it.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;

@@ -21,7 +21,14 @@ internal sealed class ControllerWork
     /// <param name="times">How long the term lasts.</param>
     /// <param name="run">The work.</param>
     /// <param name="endProcess">Ends this process at once, with a reason: the last resort against work that does not end.</param>
-    public ControllerWork(string name, long token, TimeSpan asked, ControllerTimes times, Func<ControllerTerm, CancellationToken, Task> run, Action<string> endProcess)
+    public ControllerWork(
+        string name,
+        long token,
+        TimeSpan asked,
+        ControllerTimes times,
+        Func<ControllerTerm, CancellationToken, Task> run,
+        Action<string> endProcess
+    )
     {
         (_times, _endProcess, Term) = (times, endProcess, new ControllerTerm(name, token, () => IsOver));
         _beganAt = times.Clock.GetTimestamp();
@@ -50,7 +57,8 @@ internal sealed class ControllerWork
     /// <param name="asked">Elapsed time before it was asked for.</param>
     public void Renewed(TimeSpan asked)
     {
-        if (!IsOver) Interlocked.Exchange(ref _overAt, (asked + _times.LastsFor).Ticks);
+        if (!IsOver)
+            Interlocked.Exchange(ref _overAt, (asked + _times.LastsFor).Ticks);
     }
 
     /// <summary>Asks the work to end. Its term goes on until it has.</summary>
@@ -84,12 +92,15 @@ internal sealed class ControllerWork
     {
         while (!Ended.Wait(_isLost ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, LookEvery.Ticks))))
         {
-            if (!IsOver) continue;
+            if (!IsOver)
+                continue;
             Lose();
-            if (EndsInTime()) return;
+            if (EndsInTime())
+                return;
             _endProcess(
-                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. " +
-                "This process ends. Have RunAsync end when its CancellationToken is cancelled; a singleton actor must not block for so long.");
+                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. "
+                    + "This process ends. Have RunAsync end when its CancellationToken is cancelled; a singleton actor must not block for so long."
+            );
             return;
         }
     }
@@ -97,10 +108,11 @@ internal sealed class ControllerWork
     /// <summary>Only the time in which this process runs counts, so work that was frozen with it gets its chance.</summary>
     private bool EndsInTime()
     {
-        for (var left = _times.StopWithin; left > TimeSpan.Zero;)
+        for (var left = _times.StopWithin; left > TimeSpan.Zero; )
         {
             var since = Stopwatch.GetTimestamp();
-            if (Ended.Wait(left < LookEvery ? left : LookEvery)) return true;
+            if (Ended.Wait(left < LookEvery ? left : LookEvery))
+                return true;
             left -= TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(since).Ticks, 2 * LookEvery.Ticks));
         }
 

@@ -17,6 +17,7 @@ internal sealed class SingletonActorController(Task<IActorRef> proxy, Func<Contr
         using var stopping = stop.Register(() => parent.Tell(new SingletonProxy.Terminate()));
         await Task.WhenAny(run.Ended.Task, parent.WatchAsync(done.Token)).ConfigureAwait(false);
         await done.CancelAsync().ConfigureAwait(false);
-        if (run.Ended.Task.IsFaulted) await run.Ended.Task.ConfigureAwait(false);
+        if (run.Ended.Task.IsFaulted)
+            await run.Ended.Task.ConfigureAwait(false);
     }
 }

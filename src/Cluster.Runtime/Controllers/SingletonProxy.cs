@@ -8,7 +8,9 @@ namespace ActorCluster.Controllers;
 /// <remarks>A message that reaches a former host is buffered and forwarded there, so a graceful hand-over loses none.</remarks>
 /// <param name="options">Already checked.</param>
 /// <param name="holder">The current term by the database; null while there is none, or its node is not heard.</param>
-internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> holder) : UntypedActor, IWithTimers
+internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> holder)
+    : UntypedActor,
+        IWithTimers
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
 
@@ -27,7 +29,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     protected override void PostStop()
     {
         _run?.Ended.TrySetResult();
-        while (_buffer.TryDequeue(out var lost)) Context.System.DeadLetters.Tell(lost.Message, lost.Sender);
+        while (_buffer.TryDequeue(out var lost))
+            Context.System.DeadLetters.Tell(lost.Message, lost.Sender);
     }
 
     protected override void OnReceive(object message)
@@ -42,8 +45,10 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
                 break;
             case Terminate when _child is not null && !_isTerminating:
                 _isTerminating = true;
-                if (_run!.Term.IsOver) Context.Stop(_child);
-                else _child.Tell(options.TerminationMessage);
+                if (_run!.Term.IsOver)
+                    Context.Stop(_child);
+                else
+                    _child.Tell(options.TerminationMessage);
                 break;
             case Terminated ended when ended.ActorRef.Equals(_child):
                 _run!.Ended.TrySetResult();
@@ -56,7 +61,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
             case Look:
                 LookForIt();
                 break;
-            case ActorIdentity { MessageId: long token, Subject: { } actor } when _child is null && _remote is null && holder()?.Token == token:
+            case ActorIdentity { MessageId: long token, Subject: { } actor }
+                when _child is null && _remote is null && holder()?.Token == token:
                 _remote = (token, Context.Watch(actor), Context.ActorSelection(actor.Path.Parent));
                 break;
             case IsEmpty:
@@ -96,28 +102,38 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     {
         if (_child is not null)
         {
-            if (_run!.Term.IsOver) Context.Stop(_child); // Its mailbox is not worked off: another node may run the next term.
+            if (_run!.Term.IsOver)
+                Context.Stop(_child); // Its mailbox is not worked off: another node may run the next term.
             return;
         }
         var current = holder();
-        if (_remote?.Token != current?.Token) Forget();
+        if (_remote?.Token != current?.Token)
+            Forget();
         if (_remote is null && current is not null)
-            Context.ActorSelection($"{current.Address}{Self.Path.ToStringWithoutAddress()}/{NameOf(current.Token)}").Tell(new Identify(current.Token));
+            Context
+                .ActorSelection($"{current.Address}{Self.Path.ToStringWithoutAddress()}/{NameOf(current.Token)}")
+                .Tell(new Identify(current.Token));
     }
 
     private void Forget()
     {
-        if (_remote is { } remote) Context.Unwatch(remote.Actor);
+        if (_remote is { } remote)
+            Context.Unwatch(remote.Actor);
         _remote = null;
     }
 
     private void Deliver()
     {
-        if (_buffer.Count == 0) return;
-        ICanTell? target = _child is null ? _remote?.Proxy : !_hasStarted || _isTerminating || _run!.Term.IsOver ? null : _child;
+        if (_buffer.Count == 0)
+            return;
+        ICanTell? target =
+            _child is null ? _remote?.Proxy
+            : !_hasStarted || _isTerminating || _run!.Term.IsOver ? null
+            : _child;
         if (target is not null)
         {
-            while (_buffer.TryDequeue(out var next)) target.Tell(next.Message, next.Sender);
+            while (_buffer.TryDequeue(out var next))
+                target.Tell(next.Message, next.Sender);
             _hasOverflowed = false;
         }
         else if (_buffer.Count > options.BufferSize)
@@ -125,7 +141,12 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
             var (oldest, sender) = _buffer.Dequeue();
             Context.System.DeadLetters.Tell(new DeadLetter(oldest, sender, Self), sender);
             if (!_hasOverflowed)
-                Context.GetLogger().Warning("The singleton runs nowhere and {0} messages wait for it; the oldest are dropped.", options.BufferSize);
+                Context
+                    .GetLogger()
+                    .Warning(
+                        "The singleton runs nowhere and {0} messages wait for it; the oldest are dropped.",
+                        options.BufferSize
+                    );
             _hasOverflowed = true;
         }
     }
@@ -134,7 +155,8 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     internal sealed record Holder(long Token, string Address);
 
     /// <summary>Starts the actor here. <paramref name="Ended"/> completes when it has stopped.</summary>
-    internal sealed record Run(ControllerTerm Term, Props Props, TaskCompletionSource Ended) : INoSerializationVerificationNeeded;
+    internal sealed record Run(ControllerTerm Term, Props Props, TaskCompletionSource Ended)
+        : INoSerializationVerificationNeeded;
 
     internal sealed record Terminate : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 

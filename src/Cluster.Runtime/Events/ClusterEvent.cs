@@ -7,7 +7,14 @@ namespace ActorCluster.Events;
 /// <param name="Text">One line for people.</param>
 internal sealed record ClusterEvent(string Id, string Kind, string Node, string Text)
 {
-    public const string In = "in", Out = "out", Lost = "lost", Link = "link", Failover = "failover", Store = "store", Checker = "checker", Schedule = "schedule";
+    public const string In = "in",
+        Out = "out",
+        Lost = "lost",
+        Link = "link",
+        Failover = "failover",
+        Store = "store",
+        Checker = "checker",
+        Schedule = "schedule";
 
     public const string Task = "task";
 
@@ -23,5 +30,6 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     public string Inputs { get; init; } = "";
 
     /// <summary>Of which only one node can tell.</summary>
-    public static ClusterEvent New(string kind, string node, string text) => new($"{kind}-{Guid.NewGuid():n}", kind, node, text);
+    public static ClusterEvent New(string kind, string node, string text) =>
+        new($"{kind}-{Guid.NewGuid():n}", kind, node, text);
 }

@@ -8,15 +8,17 @@ internal sealed class EventWriter(StoreAddress store, StoreLine line)
 {
     private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(1);
 
-    private readonly Channel<Func<StoreSession, Task>> _notes =
-        Channel.CreateBounded<Func<StoreSession, Task>>(new BoundedChannelOptions(256) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<Func<StoreSession, Task>> _notes = Channel.CreateBounded<Func<StoreSession, Task>>(
+        new BoundedChannelOptions(256) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
 
-    public void Tell(ClusterEvent happened) => Note(async db =>
-    {
-        var events = new EventTable(store, db);
-        await events.AddAsync(happened).ConfigureAwait(false);
-        await events.TrimAsync().ConfigureAwait(false);
-    });
+    public void Tell(ClusterEvent happened) =>
+        Note(async db =>
+        {
+            var events = new EventTable(store, db);
+            await events.AddAsync(happened).ConfigureAwait(false);
+            await events.TrimAsync().ConfigureAwait(false);
+        });
 
     /// <param name="write">A transaction that may be repeated.</param>
     public void Note(Func<StoreSession, Task> write) => _notes.Writer.TryWrite(write);
@@ -26,13 +28,20 @@ internal sealed class EventWriter(StoreAddress store, StoreLine line)
     {
         using var over = stop.Register(() => _notes.Writer.TryComplete());
         await foreach (var write in _notes.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
-            while (!await TryAsync(write).ConfigureAwait(false)) await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
+            while (!await TryAsync(write).ConfigureAwait(false))
+                await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
     }
 
     private async Task<bool> TryAsync(Func<StoreSession, Task> write)
     {
-        try { await line.TransactAsync(write).ConfigureAwait(false); }
-        catch (StoreUnavailableException) { return false; }
+        try
+        {
+            await line.TransactAsync(write).ConfigureAwait(false);
+        }
+        catch (StoreUnavailableException)
+        {
+            return false;
+        }
         return true;
     }
 }

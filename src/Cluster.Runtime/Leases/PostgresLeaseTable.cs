@@ -9,13 +9,15 @@ namespace ActorCluster.Leases;
 internal sealed class PostgresLeaseTable(StoreAddress store) : LeaseTable(store)
 {
     /// <summary>The lock's session may end unnoticed. A lock that is free while its holder still writes must prove nothing later.</summary>
-    protected override string ServerValue => "(SELECT CASE WHEN pg_try_advisory_xact_lock(@life) THEN 0 ELSE @server END)";
+    protected override string ServerValue =>
+        "(SELECT CASE WHEN pg_try_advisory_xact_lock(@life) THEN 0 ELSE @server END)";
 
     protected override bool HasLateStatements => true;
 
     /// <summary>A role that was given the table need not have the privilege to create it.</summary>
-    protected override async Task<bool> IsProvidedAsync(StoreLine line) => await line.ReadAsync(
-        db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", Store.Table(Name)))).ConfigureAwait(false) > 0;
+    protected override async Task<bool> IsProvidedAsync(StoreLine line) =>
+        await line.ReadAsync(db => db.CountAsync("SELECT count(to_regclass(@rows))", ("rows", Store.Table(Name))))
+            .ConfigureAwait(false) > 0;
 
     protected override async Task<LivenessLock> TakeLockAsync(long incarnationId)
     {
@@ -45,7 +47,8 @@ internal sealed class PostgresLeaseTable(StoreAddress store) : LeaseTable(store)
     {
         try
         {
-            while (true) await connection.WaitAsync(taken.Released).ConfigureAwait(false);
+            while (true)
+                await connection.WaitAsync(taken.Released).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is OperationCanceledException || StoreUnavailableException.IsCause(cause))
         {

@@ -21,7 +21,8 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
         var file = Open(incarnationId);
         var taken = new LivenessLock(0);
         taken.Released.Register(file.Dispose);
-        if (!IsFree(incarnationId)) return Task.FromResult(taken);
+        if (!IsFree(incarnationId))
+            return Task.FromResult(taken);
         taken.Dispose();
         throw new IOException($"{Folder} is on a file system that keeps no locks. Put the database on a local disk.");
     }
@@ -43,7 +44,13 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
         }
     }
 
-    private FileStream Open(long incarnationId) => new(
-        Path.Combine(Folder, $"{incarnationId:x16}.leases"),
-        FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0, FileOptions.DeleteOnClose);
+    private FileStream Open(long incarnationId) =>
+        new(
+            Path.Combine(Folder, $"{incarnationId:x16}.leases"),
+            FileMode.OpenOrCreate,
+            FileAccess.ReadWrite,
+            FileShare.None,
+            0,
+            FileOptions.DeleteOnClose
+        );
 }

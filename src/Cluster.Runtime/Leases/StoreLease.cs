@@ -38,10 +38,16 @@ public sealed class StoreLease : Lease
         foreach (var name in (string[])[settings.LeaseName, settings.OwnerName])
         {
             if (name is not { Length: > 0 and <= NameMax } || name.EnumerateRunes().Any(c => c.Value is 0 or 0xFFFD))
-                throw new ArgumentException($"Names of a lease and of its owner have 1 to {NameMax} whole characters, and no NUL.", nameof(settings));
+                throw new ArgumentException(
+                    $"Names of a lease and of its owner have 1 to {NameMax} whole characters, and no NUL.",
+                    nameof(settings)
+                );
         }
         if (settings.TimeoutSettings.HeartbeatInterval < 2 * LeaseRenewer.Tick)
-            throw new ArgumentException($"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.", nameof(settings));
+            throw new ArgumentException(
+                $"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.",
+                nameof(settings)
+            );
         _keeper = LeaseRenewer.Of(system);
     }
 
@@ -55,7 +61,8 @@ public sealed class StoreLease : Lease
     public override Task<bool> Acquire() => Acquire(null);
 
     /// <inheritdoc />
-    public override Task<bool> Acquire(Action<Exception?>? leaseLostCallback) => _keeper.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
+    public override Task<bool> Acquire(Action<Exception?>? leaseLostCallback) =>
+        _keeper.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
 
     /// <summary>
     /// Releases the lease, which this node stops holding at once. Returns true when the database has recorded the release, even

@@ -12,21 +12,24 @@ internal sealed class BackgroundLoops
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentBag<Task> _all = [];
 
-    public void Start(Func<CancellationToken, Task> run, ILogger log) => _all.Add(Task.Run(async () =>
-    {
-        for (; ; await Task.Delay(AgainAfter, _stop.Token).ConfigureAwait(false))
-        {
-            try
+    public void Start(Func<CancellationToken, Task> run, ILogger log) =>
+        _all.Add(
+            Task.Run(async () =>
             {
-                await run(_stop.Token).ConfigureAwait(false);
-                return;
-            }
-            catch (Exception cause) when (!_stop.IsCancellationRequested)
-            {
-                log.DutyFailed(cause);
-            }
-        }
-    }));
+                for (; ; await Task.Delay(AgainAfter, _stop.Token).ConfigureAwait(false))
+                {
+                    try
+                    {
+                        await run(_stop.Token).ConfigureAwait(false);
+                        return;
+                    }
+                    catch (Exception cause) when (!_stop.IsCancellationRequested)
+                    {
+                        log.DutyFailed(cause);
+                    }
+                }
+            })
+        );
 
     public async Task StopAsync()
     {

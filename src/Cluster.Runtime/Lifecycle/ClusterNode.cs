@@ -15,7 +15,11 @@ internal sealed class ClusterNode
 
     private readonly List<NodeFeature> _features;
 
-    private ClusterNode(NodeState state, IConfigurationSection settings, Func<ControllerRegistry, MembershipFeature> membership)
+    private ClusterNode(
+        NodeState state,
+        IConfigurationSection settings,
+        Func<ControllerRegistry, MembershipFeature> membership
+    )
     {
         State = state;
         Settings = settings;
@@ -45,13 +49,19 @@ internal sealed class ClusterNode
     /// <summary>The node of an actor system. If the application runs its own cluster and there is none yet, one is added.</summary>
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
     /// <exception cref="ClusterStartException">There is no database that the node can use.</exception>
-    public static ClusterNode Of(AkkaConfigurationBuilder akka) => Find(akka) ?? ExistingCluster.Attach(akka, section: null);
+    public static ClusterNode Of(AkkaConfigurationBuilder akka) =>
+        Find(akka) ?? ExistingCluster.Attach(akka, section: null);
 
-    public static ClusterNode? Find(AkkaConfigurationBuilder akka) => s_nodes.TryGetValue(akka, out var node) ? node : null;
+    public static ClusterNode? Find(AkkaConfigurationBuilder akka) =>
+        s_nodes.TryGetValue(akka, out var node) ? node : null;
 
     /// <summary>Gives an actor system its node. The caller decides when <see cref="NodeStages"/> starts.</summary>
     public static ClusterNode Add(
-        AkkaConfigurationBuilder akka, NodeState state, IConfigurationSection settings, Func<ControllerRegistry, MembershipFeature> membership)
+        AkkaConfigurationBuilder akka,
+        NodeState state,
+        IConfigurationSection settings,
+        Func<ControllerRegistry, MembershipFeature> membership
+    )
     {
         var node = new ClusterNode(state, settings, membership);
         node.Doubts.AddRange(state.Options.Store.Doubts());
@@ -65,9 +75,11 @@ internal sealed class ClusterNode
     /// <exception cref="InvalidOperationException">It has one.</exception>
     public static void ExpectNone(AkkaConfigurationBuilder akka, string call)
     {
-        if (Find(akka) is null) return;
+        if (Find(akka) is null)
+            return;
         throw new InvalidOperationException(
-            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, WithController and the like.");
+            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, WithController and the like."
+        );
     }
 
     /// <summary>To be called before the actor system starts.</summary>

@@ -21,7 +21,10 @@ public static class ClusterStoreExtensions
     /// <param name="section">The section <c>Cluster</c>, or just a section with the key <c>Sqlite</c> or <c>Postgres</c>.</param>
     /// <exception cref="InvalidOperationException">The actor system has no cluster, or the call comes too late.</exception>
     /// <exception cref="ClusterStartException">Settings are invalid, or there is no usable database; one line for each fault.</exception>
-    public static AkkaConfigurationBuilder WithClusterStore(this AkkaConfigurationBuilder akka, IConfigurationSection section)
+    public static AkkaConfigurationBuilder WithClusterStore(
+        this AkkaConfigurationBuilder akka,
+        IConfigurationSection section
+    )
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
@@ -39,12 +42,16 @@ public static class ClusterStoreExtensions
     /// Returns a password that is valid now. It is called when a connection opens, unless it has answered within the last 2 seconds, and is
     /// cancelled after 15 seconds. If it throws, the node logs the exception's message, counts the database as unavailable, and asks again.
     /// </param>
-    public static AkkaConfigurationBuilder WithStorePassword(this AkkaConfigurationBuilder akka, Func<CancellationToken, ValueTask<string>> password)
+    public static AkkaConfigurationBuilder WithStorePassword(
+        this AkkaConfigurationBuilder akka,
+        Func<CancellationToken, ValueTask<string>> password
+    )
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(password);
         var setup = new StorePasswordSetup(password);
-        if (ClusterNode.Find(akka) is { } node) setup.ApplyTo(node.State.Store);
+        if (ClusterNode.Find(akka) is { } node)
+            setup.ApplyTo(node.State.Store);
         return akka.AddSetup(setup);
     }
 
@@ -52,20 +59,29 @@ public static class ClusterStoreExtensions
     public static IServiceCollection AddClusterRuntime(this IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
-        if (services.Any(service => service.ServiceType == typeof(ClusterNode))) return services;
+        if (services.Any(service => service.ServiceType == typeof(ClusterNode)))
+            return services;
         return services
             .AddSingleton(provider => ClusterNode.Of(provider.GetRequiredService<AkkaConfigurationBuilder>()))
             .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().State)
             .AddSingleton(provider => provider.GetRequiredService<ClusterNode>().Controllers)
             .AddSingleton<IControllers, ControllerClient>()
-            .AddSingleton<IDrains>(provider => new Drains(provider.GetRequiredService<NodeState>(), TimeProvider.System));
+            .AddSingleton<IDrains>(provider => new Drains(
+                provider.GetRequiredService<NodeState>(),
+                TimeProvider.System
+            ));
     }
 
     private static bool NamesADatabase(IConfigurationSection section) =>
         section[nameof(StoreOptions.Sqlite)] is not null || SecretFiles.IsGiven(section, nameof(StoreOptions.Postgres));
 
-    private static IConfigurationSection AsStoreOfACluster(IConfigurationSection store) => new ConfigurationBuilder()
-        .AddInMemoryCollection(store.AsEnumerable(makePathsRelative: true).Select(pair => KeyValuePair.Create($"Cluster:Store:{pair.Key}", pair.Value)))
-        .Build()
-        .GetSection("Cluster");
+    private static IConfigurationSection AsStoreOfACluster(IConfigurationSection store) =>
+        new ConfigurationBuilder()
+            .AddInMemoryCollection(
+                store
+                    .AsEnumerable(makePathsRelative: true)
+                    .Select(pair => KeyValuePair.Create($"Cluster:Store:{pair.Key}", pair.Value))
+            )
+            .Build()
+            .GetSection("Cluster");
 }

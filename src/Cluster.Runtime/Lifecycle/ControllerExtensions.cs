@@ -22,11 +22,20 @@ public static class ControllerExtensions
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
     public static AkkaConfigurationBuilder WithController<T>(
-        this AkkaConfigurationBuilder akka, Action<ControllerOptions>? configure = null, string? name = null)
+        this AkkaConfigurationBuilder akka,
+        Action<ControllerOptions>? configure = null,
+        string? name = null
+    )
         where T : class, IController
     {
         ArgumentNullException.ThrowIfNull(akka);
-        ClusterNode.Of(akka).Controllers.Add(name ?? ControllerNames.Of(typeof(T)), configure, ActivatorUtilities.GetServiceOrCreateInstance<T>);
+        ClusterNode
+            .Of(akka)
+            .Controllers.Add(
+                name ?? ControllerNames.Of(typeof(T)),
+                configure,
+                ActivatorUtilities.GetServiceOrCreateInstance<T>
+            );
         return akka;
     }
 }

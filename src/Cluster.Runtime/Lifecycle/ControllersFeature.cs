@@ -20,21 +20,30 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
     /// <summary>From here on the proxies of singleton actors find those that run on other nodes.</summary>
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (controllers.Setups.IsEmpty || node.IsStopping) return Task.CompletedTask;
+        if (controllers.Setups.IsEmpty || node.IsStopping)
+            return Task.CompletedTask;
         controllers.Host = new ControllerHost(
-            controllers.Setups, membership, node.Store, controllers.Times, context.Services.GetRequiredService<IServiceScopeFactory>(), node.Events,
-            context.Services.GetRequiredService<ILogger<ControllerHost>>());
+            controllers.Setups,
+            membership,
+            node.Store,
+            controllers.Times,
+            context.Services.GetRequiredService<IServiceScopeFactory>(),
+            node.Events,
+            context.Services.GetRequiredService<ILogger<ControllerHost>>()
+        );
         return Task.CompletedTask;
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        node.Meters.Show(
-            "controllers.held", "controller", "Controllers that run here.", () => controllers.Host?.Rows.Count(row => row.IncarnationId == membership.Self.Id) ?? 0);
+        node.Meters.Show("controllers.held", "controller", "Controllers that run here.", () =>
+            controllers.Host?.Rows.Count(row => row.IncarnationId == membership.Self.Id) ?? 0
+        );
         controllers.Host?.BeginHosting();
     }
 
-    public override Task StopServingAsync() => controllers.Host?.LeaveAsync(isToldToStop: node.End is null) ?? Task.CompletedTask;
+    public override Task StopServingAsync() =>
+        controllers.Host?.LeaveAsync(isToldToStop: node.End is null) ?? Task.CompletedTask;
 
     public override Task LeftAsync() => controllers.Host?.DisposeAsync().AsTask() ?? Task.CompletedTask;
 }

@@ -26,16 +26,19 @@ internal static class ExistingCluster
         if (!HasCluster(akka, config))
         {
             throw new InvalidOperationException(
-                "This actor system has no cluster yet. Inside AddAkka, first call your own .WithRemoting(...).WithClustering(...), " +
-                "or .WithClusterNode(...) to let ActorCluster run the cluster.");
+                "This actor system has no cluster yet. Inside AddAkka, first call your own .WithRemoting(...).WithClustering(...), "
+                    + "or .WithClusterNode(...) to let ActorCluster run the cluster."
+            );
         }
 
         section ??= new ConfigurationBuilder().Build().GetSection("Cluster");
         var options = new RuntimeOptions { Node = { Name = DefaultName(config) } };
         var (unread, _, doubts) = ClusterOptionsBinder.Bind(options, OwnKeysOf(section));
-        if (unread.IsEmpty && options.Store.IsEmpty) options.Store = JournalDatabase.Of(config);
+        if (unread.IsEmpty && options.Store.IsEmpty)
+            options.Store = JournalDatabase.Of(config);
         options.Downing = new DowningOptions();
-        if (unread.AddRange(unread.IsEmpty ? options.Faults() : []) is { IsEmpty: false } faults) throw new ClusterStartException(string.Join('\n', faults));
+        if (unread.AddRange(unread.IsEmpty ? options.Faults() : []) is { IsEmpty: false } faults)
+            throw new ClusterStartException(string.Join('\n', faults));
 
         var state = new NodeState(options, ownsCluster: false);
         var node = ClusterNode.Add(akka, state, section, _ => new ExistingClusterFeature(state));
@@ -43,14 +46,18 @@ internal static class ExistingCluster
         node.Doubts.AddRange(
             from key in s_ofOwnCluster
             where section.GetSection(key).Exists()
-            select $"{section.Path}:{key} is ignored: the application runs this cluster, with its own Akka.NET settings. Remove it.");
+            select $"{section.Path}:{key} is ignored: the application runs this cluster, with its own Akka.NET settings. Remove it."
+        );
 
         // After all of the application's actors and regions. The rest is not awaited, since the application may form its cluster later.
-        akka.AddHocon(StoreLease.DefaultSettings, HoconAddMode.Append).AddStartup((system, registry) =>
-        {
-            node.Stages.Configure(system);
-            _ = Task.Run(() => node.Stages.StartAsync(system));
-        });
+        akka.AddHocon(StoreLease.DefaultSettings, HoconAddMode.Append)
+            .AddStartup(
+                (system, registry) =>
+                {
+                    node.Stages.Configure(system);
+                    _ = Task.Run(() => node.Stages.StartAsync(system));
+                }
+            );
         return node;
     }
 
@@ -58,25 +65,42 @@ internal static class ExistingCluster
     internal static string DefaultName(Config config)
     {
         var host = Remote("public-hostname") ?? Remote("hostname");
-        if (host is null or "0.0.0.0" or "::" or "localhost" or "127.0.0.1" or "::1") host = Environment.MachineName;
-        if (!IPAddress.TryParse(host, out _)) host = host.Split('.')[0];
-        var port = new[] { Remote("public-port"), Remote("port") }.FirstOrDefault(value => value is not (null or "0")) ?? $"{Guid.NewGuid():n}"[..8];
-        var letters = string.Concat(host.Select(letter => char.IsAsciiLetterOrDigit(letter) || letter == '.' ? letter : '-')).Trim('-', '.');
+        if (host is null or "0.0.0.0" or "::" or "localhost" or "127.0.0.1" or "::1")
+            host = Environment.MachineName;
+        if (!IPAddress.TryParse(host, out _))
+            host = host.Split('.')[0];
+        var port = new[] { Remote("public-port"), Remote("port") }.FirstOrDefault(value => value is not (null or "0"))
+            ?? $"{Guid.NewGuid():n}"[..8];
+        var letters = string.Concat(
+                host.Select(letter => char.IsAsciiLetterOrDigit(letter) || letter == '.' ? letter : '-')
+            )
+            .Trim('-', '.');
         return $"{letters[..Math.Min(letters.Length, 55)]}-{port}".TrimStart('-');
 
-        string? Remote(string key) => config.HasPath($"akka.remote.dot-netty.tcp.{key}")
-            && config.GetString($"akka.remote.dot-netty.tcp.{key}") is { Length: > 0 } value ? value : null;
+        string? Remote(string key) =>
+            config.HasPath($"akka.remote.dot-netty.tcp.{key}")
+            && config.GetString($"akka.remote.dot-netty.tcp.{key}") is { Length: > 0 } value
+                ? value
+                : null;
     }
 
     private static bool HasCluster(AkkaConfigurationBuilder akka, Config config) =>
         akka.ActorRefProvider is { HasValue: true, Value: ProviderSelection.Cluster or ProviderSelection.Custom }
-        || (config.HasPath("akka.actor.provider") && config.GetString("akka.actor.provider").Contains("cluster", StringComparison.OrdinalIgnoreCase));
+        || (
+            config.HasPath("akka.actor.provider")
+            && config.GetString("akka.actor.provider").Contains("cluster", StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>The other keys belong to features of ActorCluster.Core, which checks them.</summary>
     private static IConfigurationSection OwnKeysOf(IConfigurationSection section)
     {
-        var own = section.GetChildren()
-            .Where(child => typeof(RuntimeOptions).GetProperties().Any(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase)))
+        var own = section
+            .GetChildren()
+            .Where(child =>
+                typeof(RuntimeOptions)
+                    .GetProperties()
+                    .Any(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase))
+            )
             .SelectMany(child => child.AsEnumerable());
         return new ConfigurationBuilder().AddInMemoryCollection(own).Build().GetSection(section.Path);
     }

@@ -22,16 +22,30 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
         var cluster = Cluster.Get(system);
         if (cluster.DowningProvider is StoreDowningProvider)
         {
-            var provided = await NodeSetup.Of(system)!.OfDowningProvider.Task.WaitAsync(context.Stopping).ConfigureAwait(false);
-            if (provided.Database == Node.Origin!.Here) return provided.Membership;
+            var provided = await NodeSetup
+                .Of(system)!
+                .OfDowningProvider.Task.WaitAsync(context.Stopping)
+                .ConfigureAwait(false);
+            if (provided.Database == Node.Origin!.Here)
+                return provided.Membership;
         }
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
         var membership = new MembershipAgent(
-            system, table, self, new ExistingClusterJoiner(cluster, table, self), DowningRules.Default, Node.Times, context.Log);
+            system,
+            table,
+            self,
+            new ExistingClusterJoiner(cluster, table, self),
+            DowningRules.Default,
+            Node.Times,
+            context.Log
+        );
         Action<Address> ignore = static _ => { };
-        system.ActorOf(Props.Create(() => new ConnectionFailureListener(membership.Suspect, ignore)), "actorcluster-crash-evidence");
+        system.ActorOf(
+            Props.Create(() => new ConnectionFailureListener(membership.Suspect, ignore)),
+            "actorcluster-crash-evidence"
+        );
         return membership;
     }
 
@@ -43,12 +57,19 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
 
     public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (await SameDatabase.FindMemberOnOtherDatabaseAsync(context.System, membership.Self).WaitAsync(context.Stopping).ConfigureAwait(false) is { } stranger)
+        if (
+            await SameDatabase
+                .FindMemberOnOtherDatabaseAsync(context.System, membership.Self)
+                .WaitAsync(context.Stopping)
+                .ConfigureAwait(false) is
+            { } stranger
+        )
         {
             throw new ClusterStartException(
                 ExitCodes.StoreMismatch,
-                $"The member {stranger} uses another database than {StoreLocation.Describe(Node.Store)}. Give all nodes the same one with " +
-                "WithClusterStore; nodes on several machines need PostgreSQL.");
+                $"The member {stranger} uses another database than {StoreLocation.Describe(Node.Store)}. Give all nodes the same one with "
+                    + "WithClusterStore; nodes on several machines need PostgreSQL."
+            );
         }
         await base.JoinedAsync(context, membership).ConfigureAwait(false);
     }

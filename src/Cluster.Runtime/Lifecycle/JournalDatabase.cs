@@ -10,25 +10,34 @@ namespace ActorCluster.Lifecycle;
 internal static class JournalDatabase
 {
     private const string Fix =
-        "Call WithSqlPersistence with SQLite or PostgreSQL before ActorCluster's With methods, or name a database with " +
-        "WithClusterStore(configuration.GetSection(\"Cluster\")).";
+        "Call WithSqlPersistence with SQLite or PostgreSQL before ActorCluster's With methods, or name a database with "
+        + "WithClusterStore(configuration.GetSection(\"Cluster\")).";
 
     /// <exception cref="ClusterStartException">It is none that the node can use.</exception>
     public static StoreOptions Of(Config config)
     {
         var plugin = Text(config, "akka.persistence.journal.plugin");
-        if (plugin.Length == 0 || plugin.EndsWith(".inmem", StringComparison.Ordinal)) throw Unusable("is in memory, or there is none");
+        if (plugin.Length == 0 || plugin.EndsWith(".inmem", StringComparison.Ordinal))
+            throw Unusable("is in memory, or there is none");
 
         // Akka.Persistence.Sql names a provider; its predecessors have a class for each database.
-        var kind = Text(config, $"{plugin}.provider-name") is { Length: > 0 } provider ? provider : Text(config, $"{plugin}.class").Split(',')[^1].Trim();
+        var kind = Text(config, $"{plugin}.provider-name") is { Length: > 0 } provider
+            ? provider
+            : Text(config, $"{plugin}.class").Split(',')[^1].Trim();
         var isPostgres = kind.Contains("postgres", StringComparison.OrdinalIgnoreCase);
-        if (!isPostgres && !kind.Contains("sqlite", StringComparison.OrdinalIgnoreCase)) throw Unusable($"is on {(kind.Length > 0 ? kind : plugin)}");
+        if (!isPostgres && !kind.Contains("sqlite", StringComparison.OrdinalIgnoreCase))
+            throw Unusable($"is on {(kind.Length > 0 ? kind : plugin)}");
 
         var connection = Text(config, $"{plugin}.connection-string");
-        if (connection.Length == 0) throw Unusable("has no connection string in its settings");
+        if (connection.Length == 0)
+            throw Unusable("has no connection string in its settings");
         try
         {
-            var schema = Text(config, $"{plugin}.{Text(config, $"{plugin}.table-mapping", "default")}.schema-name", Text(config, $"{plugin}.schema-name"));
+            var schema = Text(
+                config,
+                $"{plugin}.{Text(config, $"{plugin}.table-mapping", "default")}.schema-name",
+                Text(config, $"{plugin}.schema-name")
+            );
             return isPostgres ? OnPostgres(connection, schema) : OnSqlite(connection);
         }
         catch (Exception unread) when (unread is ArgumentException or FormatException)
@@ -42,9 +51,16 @@ internal static class JournalDatabase
     {
         var text = PostgresText.Parse(connection);
         var theirs = schema is "" or "public"
-            ? CommaList.Split(text.SearchPath ?? "").FirstOrDefault(name => !name.Contains('$', StringComparison.Ordinal))
+            ? CommaList
+                .Split(text.SearchPath ?? "")
+                .FirstOrDefault(name => !name.Contains('$', StringComparison.Ordinal))
             : schema;
-        var suffix = string.Concat((theirs ?? "").ToLowerInvariant().Where(letter => letter == '_' || char.IsAsciiLetterOrDigit(letter)).Take(50));
+        var suffix = string.Concat(
+            (theirs ?? "")
+                .ToLowerInvariant()
+                .Where(letter => letter == '_' || char.IsAsciiLetterOrDigit(letter))
+                .Take(50)
+        );
         text.SearchPath = suffix is "" or "public" ? "actorcluster" : $"actorcluster_{suffix}";
         return new StoreOptions { Postgres = text.ConnectionString };
     }
@@ -55,12 +71,21 @@ internal static class JournalDatabase
         var text = new DbConnectionStringBuilder { ConnectionString = connection };
         foreach (var key in (string[])["Data Source", "DataSource", "Filename"])
         {
-            if (text.TryGetValue(key, out var value)) file = $"{value}";
+            if (text.TryGetValue(key, out var value))
+                file = $"{value}";
         }
-        return connection.Contains(":memory:", StringComparison.OrdinalIgnoreCase)
-            || connection.Replace(" ", "", StringComparison.Ordinal).Contains("mode=memory", StringComparison.OrdinalIgnoreCase)
+        return
+            connection.Contains(":memory:", StringComparison.OrdinalIgnoreCase)
+            || connection
+                .Replace(" ", "", StringComparison.Ordinal)
+                .Contains("mode=memory", StringComparison.OrdinalIgnoreCase)
             ? throw Unusable("is on SQLite in memory")
-            : new StoreOptions { Sqlite = file.StartsWith("file:", StringComparison.Ordinal) ? Uri.UnescapeDataString(file[5..].Split('?')[0]) : file };
+            : new StoreOptions
+            {
+                Sqlite = file.StartsWith("file:", StringComparison.Ordinal)
+                    ? Uri.UnescapeDataString(file[5..].Split('?')[0])
+                    : file,
+            };
     }
 
     private static string Text(Config config, string path, string absent = "") =>

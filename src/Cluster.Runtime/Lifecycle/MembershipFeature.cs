@@ -12,7 +12,8 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
 
     public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
 
-    public override IEnumerable<string?> Warnings => [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.Refusal(isAnybodyIn: true)];
+    public override IEnumerable<string?> Warnings =>
+        [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.Refusal(isAnybodyIn: true)];
 
     /// <summary>The node has compared its settings with the cluster's.</summary>
     public bool HasSharedSettings { get; private set; }
@@ -30,20 +31,25 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
         return Task.CompletedTask;
     }
 
-    public override void Joining(NodeContext context, MembershipAgent membership) => membership.StoreLostCommits += context.Log.WentBack;
+    public override void Joining(NodeContext context, MembershipAgent membership) =>
+        membership.StoreLostCommits += context.Log.WentBack;
 
     public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
         await ShareSettingsAsync(context, membership).ConfigureAwait(false);
         context.WhileAlive.Start(Node.Events.RunAsync, context.Log);
-        if (Node.Origin is { } origin && origin.Here != origin.Before) Node.Events.Note(db => origin.WriteAsync(db, Node.Store));
+        if (Node.Origin is { } origin && origin.Here != origin.Before)
+            Node.Events.Note(db => origin.WriteAsync(db, Node.Store));
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        Node.Meters.Show(
-            "node.serving", "node", "1 while this node is a member and reaches the database.", () => Node.State == HostState.Serving ? 1 : 0);
-        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () => membership.Snapshot.Members.Count(membership.IsReachable));
+        Node.Meters.Show("node.serving", "node", "1 while this node is a member and reaches the database.", () =>
+            Node.State == HostState.Serving ? 1 : 0
+        );
+        Node.Meters.Show("members.heard", "node", "Members that this node can reach, itself included.", () =>
+            membership.Snapshot.Members.Count(membership.IsReachable)
+        );
     }
 
     public override async Task StoppedAsync()
@@ -57,11 +63,16 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
     {
         var own = LiveOptions.Of(Node.Options);
         var shared = membership.Snapshot.Live;
-        while (!membership.Ended.IsCompleted && (WithOwn(shared) != shared || membership.Snapshot.Live.Version < shared.Version))
+        while (
+            !membership.Ended.IsCompleted
+            && (WithOwn(shared) != shared || membership.Snapshot.Live.Version < shared.Version)
+        )
         {
             try
             {
-                shared = await Node.AdminLine.TransactAsync(db => new SettingTable(Node.Store, db).ChangeAsync(WithOwn)).ConfigureAwait(false);
+                shared = await Node
+                    .AdminLine.TransactAsync(db => new SettingTable(Node.Store, db).ChangeAsync(WithOwn))
+                    .ConfigureAwait(false);
             }
             catch (StoreUnavailableException)
             {
@@ -74,6 +85,7 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
             context.Log.Differs(difference.Key, difference.Here, difference.Cluster);
         HasSharedSettings = true;
 
-        LiveSettings WithOwn(LiveSettings settings) => settings.Joined(membership.Snapshot.Cluster, membership.Self.Name, own);
+        LiveSettings WithOwn(LiveSettings settings) =>
+            settings.Joined(membership.Snapshot.Cluster, membership.Self.Name, own);
     }
 }

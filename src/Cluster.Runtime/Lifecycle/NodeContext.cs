@@ -50,14 +50,16 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     /// <summary>Shows in the health check what the start waits for, and logs the first reason.</summary>
     public void Waits(string reason)
     {
-        if (node.WaitsFor is null) Log.Waits(reason);
+        if (node.WaitsFor is null)
+            Log.Waits(reason);
         node.WaitsFor = reason;
     }
 
     /// <summary>The same, but it also logs a reason that follows another one.</summary>
     public void WaitsForDatabase(string reason)
     {
-        if (_databaseReasons.IsNew(reason)) Log.Waits(reason);
+        if (_databaseReasons.IsNew(reason))
+            Log.Waits(reason);
         node.WaitsFor = reason;
     }
 }

@@ -16,9 +16,7 @@ internal abstract class NodeFeature
 
     /// <summary>The application has made all its calls: checks what depends on several of them, and adds controllers.</summary>
     /// <exception cref="ClusterStartException">The node must not start.</exception>
-    public virtual void Configure(NodeContext context)
-    {
-    }
+    public virtual void Configure(NodeContext context) { }
 
     public virtual Task BeforeDatabaseAsync(NodeContext context) => Task.CompletedTask;
 
@@ -28,9 +26,7 @@ internal abstract class NodeFeature
     public virtual Task BeforeJoiningAsync(NodeContext context) => Task.CompletedTask;
 
     /// <summary>The incarnation exists, and is about to look for the others.</summary>
-    public virtual void Joining(NodeContext context, MembershipAgent membership)
-    {
-    }
+    public virtual void Joining(NodeContext context, MembershipAgent membership) { }
 
     /// <summary>The node is a member.</summary>
     public virtual Task JoinedAsync(NodeContext context, MembershipAgent membership) => Task.CompletedTask;
@@ -43,9 +39,7 @@ internal abstract class NodeFeature
     public virtual Task<ProbeFailure?> ProbeAsync() => Task.FromResult<ProbeFailure?>(null);
 
     /// <summary>The node is ready and the application has started, so the node may take work that others could do.</summary>
-    public virtual void Serve(NodeContext context, MembershipAgent membership)
-    {
-    }
+    public virtual void Serve(NodeContext context, MembershipAgent membership) { }
 
     /// <summary>Hands clients and work to other nodes, while this one is still a member. All features do so at once.</summary>
     public virtual Task StopServingAsync() => Task.CompletedTask;

@@ -29,8 +29,12 @@ internal sealed class NodeStages
     private IHostApplicationLifetime? _host;
 
     public NodeStages(
-        NodeState node, MembershipFeature membership, IReadOnlyList<NodeFeature> features,
-        IReadOnlyList<string> doubts, IReadOnlyList<Migration> ownMigrations)
+        NodeState node,
+        MembershipFeature membership,
+        IReadOnlyList<NodeFeature> features,
+        IReadOnlyList<string> doubts,
+        IReadOnlyList<Migration> ownMigrations
+    )
     {
         _node = node;
         _membership = membership;
@@ -38,7 +42,11 @@ internal sealed class NodeStages
         _doubts = doubts;
         _ownMigrations = ownMigrations;
         _stoppedServing = new(() =>
-            Task.WhenAll([.. features.Reverse().Select(f => f.StopServingAsync()), _context?.WhileServing.StopAsync() ?? Task.CompletedTask]));
+            Task.WhenAll([
+                .. features.Reverse().Select(f => f.StopServingAsync()),
+                _context?.WhileServing.StopAsync() ?? Task.CompletedTask,
+            ])
+        );
         _stopped = new(StopFeaturesAsync);
     }
 
@@ -53,22 +61,30 @@ internal sealed class NodeStages
         var services = DependencyResolver.For(system).Resolver.GetService<IServiceProvider>();
         _host = services.GetService<IHostApplicationLifetime>();
         _node.System = system;
-        _context = new NodeContext(_node, system, services, services.GetRequiredService<ILoggerFactory>().CreateLogger("ActorCluster.Hosting.ClusterNode"))
+        _context = new NodeContext(
+            _node,
+            system,
+            services,
+            services.GetRequiredService<ILoggerFactory>().CreateLogger("ActorCluster.Hosting.ClusterNode")
+        )
         {
             Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
             Doubts = _doubts,
             Warnings = () => Warnings,
             Restart = Restart,
         };
-        if (_node.Store.IsPostgres) _node.Store.Postgres.Login.CallbackFailed = _context.Log.PasswordCallbackFailed;
+        if (_node.Store.IsPostgres)
+            _node.Store.Postgres.Login.CallbackFailed = _context.Log.PasswordCallbackFailed;
         ThreadPoolGuard.Start();
         try
         {
-            foreach (var feature in _features) feature.Configure(_context);
+            foreach (var feature in _features)
+                feature.Configure(_context);
         }
         finally
         {
-            foreach (var doubt in _doubts) _context.Log.Doubtful(doubt);
+            foreach (var doubt in _doubts)
+                _context.Log.Doubtful(doubt);
         }
     }
 
@@ -79,7 +95,8 @@ internal sealed class NodeStages
     {
         try
         {
-            if (_context is null) Configure(system);
+            if (_context is null)
+                Configure(system);
             await RunAsync(_context!).ConfigureAwait(false);
         }
         catch (ClusterStartException refused)
@@ -94,12 +111,15 @@ internal sealed class NodeStages
         catch (Exception cause) when (!_node.OwnsCluster)
         {
             // Nobody awaits this start. A member without its regions would hold up the coordinators of all others.
-            if (IsToldToStop || _node.IsStopping) return;
+            if (IsToldToStop || _node.IsStopping)
+                return;
             _context!.Log.Failed(cause);
             EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, Restarts: false));
         }
-        if (_node.End is not { } end) return;
-        if (_node.OwnsCluster && TestHost.Runs(_context!.Services)) throw new ClusterStartException(end.ExitCode, end.Reason);
+        if (_node.End is not { } end)
+            return;
+        if (_node.OwnsCluster && TestHost.Runs(_context!.Services))
+            throw new ClusterStartException(end.ExitCode, end.Reason);
         _host?.StopApplication();
     }
 
@@ -121,17 +141,28 @@ internal sealed class NodeStages
 
     private async Task RunAsync(NodeContext context)
     {
-        context.Log.Starts(_node.Name, StoreLocation.Describe(_node.Store), Cluster.Get(context.System).SelfAddress.ToString());
+        context.Log.Starts(
+            _node.Name,
+            StoreLocation.Describe(_node.Store),
+            Cluster.Get(context.System).SelfAddress.ToString()
+        );
         StopWithTheActorSystem(context.System);
         await EachAsync(feature => feature.BeforeDatabaseAsync(context)).ConfigureAwait(false);
 
-        await StorePreparation.RunAsync(
-            _node.Store, [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations], context.WaitsForDatabase,
-            [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()], context.Stopping).ConfigureAwait(false);
+        await StorePreparation
+            .RunAsync(
+                _node.Store,
+                [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations],
+                context.WaitsForDatabase,
+                [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()],
+                context.Stopping
+            )
+            .ConfigureAwait(false);
 
         await EachAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
         _node.WaitsFor = null;
-        if (await JoinAsync(context).ConfigureAwait(false) is not { } membership) return;
+        if (await JoinAsync(context).ConfigureAwait(false) is not { } membership)
+            return;
 
         await EachAsync(feature => feature.JoinedAsync(context, membership)).ConfigureAwait(false);
         await Task.WhenAll(context.WarmUps).ConfigureAwait(false);
@@ -139,24 +170,29 @@ internal sealed class NodeStages
         await EachAsync(feature => feature.RegionsStartedAsync(context, membership)).ConfigureAwait(false);
 
         // In the application's own cluster the probe may wait for other members for long, and controllers and jobs need no rooms.
-        if (!_node.OwnsCluster) ServeOnceStarted(context, membership);
-        if (!await ProbeAsync(context, membership).ConfigureAwait(false)) return;
+        if (!_node.OwnsCluster)
+            ServeOnceStarted(context, membership);
+        if (!await ProbeAsync(context, membership).ConfigureAwait(false))
+            return;
         _node.WaitsFor = null;
         _node.IsReady = true;
-        if (_node.OwnsCluster) ServeOnceStarted(context, membership);
+        if (_node.OwnsCluster)
+            ServeOnceStarted(context, membership);
     }
 
     /// <returns>Null if the incarnation ended before it was a member.</returns>
     private async Task<MembershipAgent?> JoinAsync(NodeContext context)
     {
         var membership = await _membership.CreateAsync(context).ConfigureAwait(false);
-        foreach (var feature in _features) feature.Joining(context, membership);
+        foreach (var feature in _features)
+            feature.Joining(context, membership);
         _node.Membership = membership;
         membership.Start();
         _ = EndWithTheIncarnationAsync(context.System, membership);
 
         await Task.WhenAny(membership.Joined, membership.Ended).WaitAsync(context.Stopping).ConfigureAwait(false);
-        if (membership.Joined.IsCompleted) return membership;
+        if (membership.Joined.IsCompleted)
+            return membership;
         EndWith(membership.Ended.Result);
         return null;
     }
@@ -168,16 +204,27 @@ internal sealed class NodeStages
         var since = Stopwatch.GetTimestamp();
         foreach (var feature in _features)
         {
-            while (!membership.Ended.IsCompleted && !_node.IsStopping && !IsToldToStop
-                && await feature.ProbeAsync().ConfigureAwait(false) is { } failure)
+            while (
+                !membership.Ended.IsCompleted
+                && !_node.IsStopping
+                && !IsToldToStop
+                && await feature.ProbeAsync().ConfigureAwait(false) is { } failure
+            )
             {
-                if (failure.IsOfTheDatabase || membership.StoreFault is not null) since = Stopwatch.GetTimestamp();
-                if (!_node.OwnsCluster) context.Waits(failure.Reason); // The application's node is not ours to restart.
-                else if (failure.IsOfTheDatabase) context.WaitsForDatabase(failure.Reason);
+                if (failure.IsOfTheDatabase || membership.StoreFault is not null)
+                    since = Stopwatch.GetTimestamp();
+                if (!_node.OwnsCluster)
+                    context.Waits(failure.Reason); // The application's node is not ours to restart.
+                else if (failure.IsOfTheDatabase)
+                    context.WaitsForDatabase(failure.Reason);
                 _node.WaitsFor = failure.Reason;
                 if (_node.OwnsCluster && Stopwatch.GetElapsedTime(since) > ProbePassesWithin)
                 {
-                    var end = new NodeEnd(ExitCodes.Invariant, $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s", Restarts: true);
+                    var end = new NodeEnd(
+                        ExitCodes.Invariant,
+                        $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s",
+                        Restarts: true
+                    );
                     context.Log.Ends(end.Reason);
                     EndWith(end);
                     return false;
@@ -189,11 +236,14 @@ internal sealed class NodeStages
     }
 
     /// <summary>An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.</summary>
-    private void ServeOnceStarted(NodeContext context, MembershipAgent membership) => (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
-    {
-        if (_node.IsStopping) return;
-        foreach (var feature in _features) feature.Serve(context, membership);
-    });
+    private void ServeOnceStarted(NodeContext context, MembershipAgent membership) =>
+        (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
+        {
+            if (_node.IsStopping)
+                return;
+            foreach (var feature in _features)
+                feature.Serve(context, membership);
+        });
 
     private void Restart(string why)
     {
@@ -217,8 +267,10 @@ internal sealed class NodeStages
         // The last phase: until here the others see that this process runs.
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "actorcluster-stop", async () =>
         {
-            foreach (var feature in _features.Reverse()) await feature.LeftAsync().ConfigureAwait(false);
-            if (_node.Membership is { } membership) await membership.DisposeAsync().ConfigureAwait(false);
+            foreach (var feature in _features.Reverse())
+                await feature.LeftAsync().ConfigureAwait(false);
+            if (_node.Membership is { } membership)
+                await membership.DisposeAsync().ConfigureAwait(false);
             await _stopped.Value.ConfigureAwait(false);
             return Akka.Done.Instance;
         });
@@ -226,15 +278,20 @@ internal sealed class NodeStages
 
     private async Task StopFeaturesAsync()
     {
-        if (_context is not null) await Task.WhenAll(_context.WhileServing.StopAsync(), _context.WhileAlive.StopAsync()).ConfigureAwait(false);
-        foreach (var feature in _features.Reverse()) await feature.StoppedAsync().ConfigureAwait(false);
+        if (_context is not null)
+            await Task.WhenAll(_context.WhileServing.StopAsync(), _context.WhileAlive.StopAsync())
+                .ConfigureAwait(false);
+        foreach (var feature in _features.Reverse())
+            await feature.StoppedAsync().ConfigureAwait(false);
     }
 
     private void EndWith(NodeEnd end, bool isOurDecision = false)
     {
-        if (IsToldToStop) return; // However it ends, nobody wants another incarnation.
+        if (IsToldToStop)
+            return; // However it ends, nobody wants another incarnation.
         _node.End = end;
-        if (!_node.OwnsCluster && !isOurDecision && end.ExitCode == ExitCodes.Down) return; // That exit code is the application's.
+        if (!_node.OwnsCluster && !isOurDecision && end.ExitCode == ExitCodes.Down)
+            return; // That exit code is the application's.
         _host?.ApplicationStopping.Register(() => Environment.ExitCode = end.ExitCode); // Akka.Hosting has set its own by then.
     }
 
@@ -242,23 +299,30 @@ internal sealed class NodeStages
     private async Task EndWithTheIncarnationAsync(ActorSystem system, MembershipAgent membership)
     {
         var end = await membership.Ended.ConfigureAwait(false);
-        if (end.ExitCode == ExitCodes.Left || !membership.Joined.IsCompleted) return; // A failed start is stopped by its starter.
+        if (end.ExitCode == ExitCodes.Left || !membership.Joined.IsCompleted)
+            return; // A failed start is stopped by its starter.
         EndWith(end);
         if (!_node.OwnsCluster)
         {
             // Akka.Cluster or the downing provider stops a downed member, as the application has configured it.
-            if (end.ExitCode == ExitCodes.Down) await StopServingAsync().ConfigureAwait(false);
-            else _host?.StopApplication();
+            if (end.ExitCode == ExitCodes.Down)
+                await StopServingAsync().ConfigureAwait(false);
+            else
+                _host?.StopApplication();
             return;
         }
         var cluster = Cluster.Get(system);
         cluster.Down(cluster.SelfAddress);
         await Task.WhenAny(system.WhenTerminated, Task.Delay(TimeSpan.FromSeconds(2))).ConfigureAwait(false);
-        await CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClusterDowningReason.Instance).ConfigureAwait(false);
+        await CoordinatedShutdown
+            .Get(system)
+            .Run(CoordinatedShutdown.ClusterDowningReason.Instance)
+            .ConfigureAwait(false);
     }
 
     private async Task EachAsync(Func<NodeFeature, Task> stage)
     {
-        foreach (var feature in _features) await stage(feature).ConfigureAwait(false);
+        foreach (var feature in _features)
+            await stage(feature).ConfigureAwait(false);
     }
 }

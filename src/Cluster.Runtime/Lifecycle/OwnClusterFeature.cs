@@ -23,7 +23,11 @@ internal sealed class OwnClusterFeature : MembershipFeature
     {
         _controllers = controllers;
         _secret = secret;
-        Ways = new LinkWays(secret, () => node.Membership is { Joined.IsCompleted: true } membership ? membership.Snapshot.Incarnations : [], address => node.Membership?.Suspect(address));
+        Ways = new LinkWays(
+            secret,
+            () => node.Membership is { Joined.IsCompleted: true } membership ? membership.Snapshot.Incarnations : [],
+            address => node.Membership?.Suspect(address)
+        );
     }
 
     public LinkWays Ways { get; }
@@ -45,11 +49,14 @@ internal sealed class OwnClusterFeature : MembershipFeature
     {
         var config = context.System.Settings.Config;
         if (config.GetStringList(SeedNodes).Count > 0)
-            throw new ClusterStartException($"{SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database.");
+            throw new ClusterStartException(
+                $"{SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database."
+            );
         if (Ways.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
         {
             throw new ClusterStartException(
-                "akka.remote names a transport of its own, which would not ask for Cluster:Secret. Remove transport-class and enabled-transports.");
+                "akka.remote names a transport of its own, which would not ask for Cluster:Secret. Remove transport-class and enabled-transports."
+            );
         }
     }
 
@@ -62,7 +69,9 @@ internal sealed class OwnClusterFeature : MembershipFeature
         Rules = DowningRules.Of(Downing, context.Services.GetService<ISplitBrainResolver>()) with
         {
             WitnessesSeen = Witnesses.SeenWithin,
-            IsSpared = Downing.Strict ? incarnation => incarnation.Id == _controllers.NodeControllerIncarnationId : null,
+            IsSpared = Downing.Strict
+                ? incarnation => incarnation.Id == _controllers.NodeControllerIncarnationId
+                : null,
         };
 
         var table = MembershipTable.At(Node.Store, Node.Times);
@@ -70,31 +79,53 @@ internal sealed class OwnClusterFeature : MembershipFeature
         var original = Node.Origin!.HasMoved
             ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address)))
             : null;
-        var joining = new OwnClusterJoiner(system, cluster, table, self, Rules.Shared(Downing), _secret.Fingerprints, Node.Options, Task.WhenAll(context.WarmUps), original);
+        var joining = new OwnClusterJoiner(
+            system,
+            cluster,
+            table,
+            self,
+            Rules.Shared(Downing),
+            _secret.Fingerprints,
+            Node.Options,
+            Task.WhenAll(context.WarmUps),
+            original
+        );
         return Task.FromResult(
-            new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log) { AdmitsOnlyRegistered = true });
+            new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log)
+            {
+                AdmitsOnlyRegistered = true,
+            }
+        );
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership)
     {
         base.Joining(context, membership);
         context.System.ActorOf(
-            Props.Create(() => new ConnectionFailureListener(membership.Suspect, membership.QuarantinedBy)), "crash-evidence");
+            Props.Create(() => new ConnectionFailureListener(membership.Suspect, membership.QuarantinedBy)),
+            "crash-evidence"
+        );
         context.System.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
         DatabaseCopyCheck.Serve(context.System, () =>
         {
             membership.Wake(); // The asker waits for this node's next heartbeat.
             return membership.Table.ReadAsync();
         });
-        if (Downing.Strict) return;
+        if (Downing.Strict)
+            return;
         Detours = new Detours(membership, Ways, Ways.Transport!, Downing.Heartbeat, Node.Events.Tell, context.Log);
         context.WhileAlive.Start(Detours.RunAsync, context.Log);
     }
 
     private IEnumerable<string> OfSettings()
     {
-        if (Node is not { Membership: { } membership, System: { } system }) return [];
+        if (Node is not { Membership: { } membership, System: { } system })
+            return [];
         var members = membership.Snapshot.Members.UnionBy([membership.Self], member => member.Id).ToList();
-        return [.. SettingsChecks.OfAkka(system.Settings.Config, members.Count), .. SettingsChecks.OfDowning(Downing, Rules.Resolver, members)];
+        return
+        [
+            .. SettingsChecks.OfAkka(system.Settings.Config, members.Count),
+            .. SettingsChecks.OfDowning(Downing, Rules.Resolver, members),
+        ];
     }
 }

@@ -31,7 +31,11 @@ public static class SingletonActorExtensions
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
-        this AkkaConfigurationBuilder akka, string name, Func<ControllerTerm, IDependencyResolver, Props> props, SingletonActorOptions? options = null)
+        this AkkaConfigurationBuilder akka,
+        string name,
+        Func<ControllerTerm, IDependencyResolver, Props> props,
+        SingletonActorOptions? options = null
+    )
     {
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(name);
@@ -39,7 +43,9 @@ public static class SingletonActorExtensions
         var chosen = options ?? new SingletonActorOptions();
         ArgumentNullException.ThrowIfNull(chosen.TerminationMessage, nameof(options));
         if (chosen.BufferSize is < 0 or > BufferSizeMax)
-            throw new ClusterStartException($"WithSingletonActor: BufferSize of '{name}' is {chosen.BufferSize}; give 0 to {BufferSizeMax}.");
+            throw new ClusterStartException(
+                $"WithSingletonActor: BufferSize of '{name}' is {chosen.BufferSize}; give 0 to {BufferSizeMax}."
+            );
 
         var node = ClusterNode.Of(akka);
         var proxy = new TaskCompletionSource<IActorRef>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -50,30 +56,48 @@ public static class SingletonActorExtensions
                 controller.Hosts = chosen.Hosts;
                 controller.Mode = chosen.Mode;
             },
-            _ => new SingletonActorController(proxy.Task, term => props(term, DependencyResolver.For(node.State.System!).Resolver)));
+            _ => new SingletonActorController(proxy.Task, term =>
+                props(term, DependencyResolver.For(node.State.System!).Resolver)
+            )
+        );
 
-        return akka.WithActors((system, registry) =>
-        {
-            Func<SingletonProxy.Holder?> holder = () => HolderOf(node, name);
-            var actor = system.ActorOf(Props.Create(() => new SingletonProxy(chosen, holder)), $"actorcluster-singleton-{name}");
-            registry.Register<TKey>(actor);
-            proxy.SetResult(actor);
-            CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, actor.Path.Name, () => PassOnAsync(actor, node.State));
-        });
+        return akka.WithActors(
+            (system, registry) =>
+            {
+                Func<SingletonProxy.Holder?> holder = () => HolderOf(node, name);
+                var actor = system.ActorOf(
+                    Props.Create(() => new SingletonProxy(chosen, holder)),
+                    $"actorcluster-singleton-{name}"
+                );
+                registry.Register<TKey>(actor);
+                proxy.SetResult(actor);
+                CoordinatedShutdown
+                    .Get(system)
+                    .AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, actor.Path.Name, () =>
+                        PassOnAsync(actor, node.State)
+                    );
+            }
+        );
     }
 
     /// <summary>The same for an actor that needs neither its term nor the application's services.</summary>
     /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
     /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
-        this AkkaConfigurationBuilder akka, string name, Props props, SingletonActorOptions? options = null)
+        this AkkaConfigurationBuilder akka,
+        string name,
+        Props props,
+        SingletonActorOptions? options = null
+    )
     {
         ArgumentNullException.ThrowIfNull(props);
         return akka.WithSingletonActor<TKey>(name, (_, _) => props, options);
     }
 
     private static SingletonProxy.Holder? HolderOf(ClusterNode node, string name) =>
-        node.Controllers.RowOf(name) is { } row && node.State.Snapshot.Find(row.IncarnationId) is { } host && node.State.CanReach(host)
+        node.Controllers.RowOf(name) is { } row
+        && node.State.Snapshot.Find(row.IncarnationId) is { } host
+        && node.State.CanReach(host)
             ? new SingletonProxy.Holder(row.Token, host.Address)
             : null;
 
@@ -81,9 +105,12 @@ public static class SingletonActorExtensions
     private static async Task<Akka.Done> PassOnAsync(IActorRef proxy, NodeState node)
     {
         var since = Stopwatch.GetTimestamp();
-        while (node.End is null && node.Snapshot.Members.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin)
+        while (
+            node.End is null && node.Snapshot.Members.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin
+        )
         {
-            if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), PassedOnWithin).ConfigureAwait(false)) break;
+            if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), PassedOnWithin).ConfigureAwait(false))
+                break;
             await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);
         }
         return Akka.Done.Instance;

@@ -8,14 +8,23 @@ namespace ActorCluster.Lifecycle;
 internal sealed class TestHost
 {
     /// <summary>By name, because this package does not depend on ASP.NET Core.</summary>
-    private const string WebServer = "Microsoft.AspNetCore.Hosting.Server.IServer, Microsoft.AspNetCore.Hosting.Server.Abstractions";
+    private const string WebServer =
+        "Microsoft.AspNetCore.Hosting.Server.IServer, Microsoft.AspNetCore.Hosting.Server.Abstractions";
 
     /// <summary>Whether the host is marked, or uses ASP.NET Core's test server.</summary>
     public static bool Runs(IServiceProvider services) =>
         services.GetService<TestHost>() is not null
-        || (Type.GetType(WebServer) is { } server && services.GetService(server)?.GetType().Namespace == "Microsoft.AspNetCore.TestHost");
+        || (
+            Type.GetType(WebServer) is { } server
+            && services.GetService(server)?.GetType().Namespace == "Microsoft.AspNetCore.TestHost"
+        );
 
     /// <summary>Whether <c>WebApplicationFactory</c>, or a tool such as <c>dotnet ef</c>, has called the entry point on this thread.</summary>
-    public static bool CallsTheEntryPoint() => new StackTrace().GetFrames()
-        .Any(frame => frame.GetMethod()?.DeclaringType?.FullName?.Contains(".HostFactoryResolver+", StringComparison.Ordinal) == true);
+    public static bool CallsTheEntryPoint() =>
+        new StackTrace()
+            .GetFrames()
+            .Any(frame =>
+                frame.GetMethod()?.DeclaringType?.FullName?.Contains(".HostFactoryResolver+", StringComparison.Ordinal)
+                == true
+            );
 }

@@ -14,10 +14,12 @@ internal sealed class WebServerFirst(IServiceProvider services) : HostLifecycle
 
     public override Task StartingAsync(CancellationToken cancellationToken)
     {
-        if (services.GetServices<IHostedService>() is not IHostedService[] order) return Task.CompletedTask;
+        if (services.GetServices<IHostedService>() is not IHostedService[] order)
+            return Task.CompletedTask;
         var akka = Array.FindIndex(order, service => service.GetType().Name == "AkkaHostedService");
         var web = Array.FindIndex(order, service => service.GetType().Name == "GenericWebHostService");
-        if (akka < 0 || web < akka) return Task.CompletedTask;
+        if (akka < 0 || web < akka)
+            return Task.CompletedTask;
 
         IHostedService[] before = [.. order];
         IHostedService[] moved = [order[web], .. order[akka..web]];

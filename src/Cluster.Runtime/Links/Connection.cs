@@ -17,19 +17,27 @@ internal sealed class Connection(SslStream stream, long frameBytesMax) : IDispos
 
     /// <summary>Whether this is how a connection ends, or fails to begin.</summary>
     public static bool IsBreak(Exception cause) =>
-        cause is IOException or SocketException or AuthenticationException or OperationCanceledException or InvalidOperationException or InvalidDataException;
+        cause
+            is IOException
+                or SocketException
+                or AuthenticationException
+                or OperationCanceledException
+                or InvalidOperationException
+                or InvalidDataException;
 
     /// <summary>Hands over frames until <paramref name="wantsMore"/> says no.</summary>
     /// <exception cref="IOException">It has ended.</exception>
     public async Task ReadAsync(Func<byte[], bool> wantsMore, CancellationToken cancel = default)
     {
-        for (var goesOn = true; goesOn;)
+        for (var goesOn = true; goesOn; )
         {
             var read = await _reader.ReadAsync(cancel).ConfigureAwait(false);
             var rest = read.Buffer;
-            while (goesOn && Frames.Take(ref rest, frameBytesMax) is { } frame) goesOn = frame.Length == 0 || wantsMore(frame);
+            while (goesOn && Frames.Take(ref rest, frameBytesMax) is { } frame)
+                goesOn = frame.Length == 0 || wantsMore(frame);
             _reader.AdvanceTo(rest.Start, goesOn ? rest.End : rest.Start);
-            if (goesOn && read.IsCompleted) throw new IOException("The other end has hung up.");
+            if (goesOn && read.IsCompleted)
+                throw new IOException("The other end has hung up.");
         }
     }
 

@@ -12,10 +12,18 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
 {
     private static readonly TimeSpan ConnectsWithin = TimeSpan.FromSeconds(3);
 
-    private readonly Lazy<SslStreamCertificateContext> _own = new(() => SslStreamCertificateContext.Create(secret.Certificate, null, offline: true));
+    private readonly Lazy<SslStreamCertificateContext> _own = new(() =>
+        SslStreamCertificateContext.Create(secret.Certificate, null, offline: true)
+    );
 
     /// <summary>Only the key counts: nothing that a stranger's certificate names is fetched.</summary>
-    private static X509ChainPolicy NoChain => new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
+    private static X509ChainPolicy NoChain =>
+        new()
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+        };
 
     /// <summary>For one try to connect, at either end.</summary>
     public static CancellationTokenSource Limit(CancellationToken stop)
@@ -26,9 +34,12 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
     }
 
     /// <summary>The same for who listens and who dials.</summary>
-    public async Task<IPAddress> ResolveAsync(string host, CancellationToken cancel) => IPAddress.TryParse(host, out var literal)
-        ? literal
-        : (await Dns.GetHostAddressesAsync(host, cancel).WaitAsync(cancel).ConfigureAwait(false)).OrderBy(a => a.AddressFamily == preferred).Last();
+    public async Task<IPAddress> ResolveAsync(string host, CancellationToken cancel) =>
+        IPAddress.TryParse(host, out var literal)
+            ? literal
+            : (await Dns.GetHostAddressesAsync(host, cancel).WaitAsync(cancel).ConfigureAwait(false))
+                .OrderBy(a => a.AddressFamily == preferred)
+                .Last();
 
     /// <summary>Without TLS: the other machine's kernel answers, however busy its node is.</summary>
     public async Task<Socket> KnockAsync(Address at, CancellationToken cancel)
@@ -47,11 +58,30 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
         }
     }
 
-    public async Task<Connection> DialAsync(Address to, CancellationToken cancel) => await SecureAsync(await KnockAsync(to, cancel).ConfigureAwait(false), tls => tls.AuthenticateAsClientAsync(
-        new() { TargetHost = "actorcluster", ClientCertificateContext = _own.Value, CertificateChainPolicy = NoChain, AllowTlsResume = false }, cancel)).ConfigureAwait(false);
+    public async Task<Connection> DialAsync(Address to, CancellationToken cancel) =>
+        await SecureAsync(await KnockAsync(to, cancel).ConfigureAwait(false), tls => tls.AuthenticateAsClientAsync(
+                    new()
+                    {
+                        TargetHost = "actorcluster",
+                        ClientCertificateContext = _own.Value,
+                        CertificateChainPolicy = NoChain,
+                        AllowTlsResume = false,
+                    },
+                    cancel
+                ))
+            .ConfigureAwait(false);
 
-    public Task<Connection> AcceptAsync(Socket socket, CancellationToken cancel) => SecureAsync(socket, tls => tls.AuthenticateAsServerAsync(
-        new() { ServerCertificateContext = _own.Value, ClientCertificateRequired = true, CertificateChainPolicy = NoChain, AllowTlsResume = false }, cancel));
+    public Task<Connection> AcceptAsync(Socket socket, CancellationToken cancel) =>
+        SecureAsync(socket, tls => tls.AuthenticateAsServerAsync(
+                new()
+                {
+                    ServerCertificateContext = _own.Value,
+                    ClientCertificateRequired = true,
+                    CertificateChainPolicy = NoChain,
+                    AllowTlsResume = false,
+                },
+                cancel
+            ));
 
     private async Task<Connection> SecureAsync(Socket socket, Func<SslStream, Task> shakeHands)
     {
@@ -60,7 +90,11 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
         {
             socket.NoDelay = true;
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true); // Nothing else ends a detour whose ends have both vanished.
-            tls = new SslStream(new NetworkStream(socket, ownsSocket: true), leaveInnerStreamOpen: false, (_, shown, _, _) => secret.IsOurs(shown as X509Certificate2));
+            tls = new SslStream(
+                new NetworkStream(socket, ownsSocket: true),
+                leaveInnerStreamOpen: false,
+                (_, shown, _, _) => secret.IsOurs(shown as X509Certificate2)
+            );
             await shakeHands(tls).ConfigureAwait(false);
             return new Connection(tls, frameBytesMax);
         }

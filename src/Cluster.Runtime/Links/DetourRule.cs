@@ -14,10 +14,18 @@ internal static class DetourRule
     /// <param name="self">Who asks.</param>
     /// <param name="broken">The incarnations that it does not reach directly.</param>
     /// <param name="turn">Each asks the next few.</param>
-    public static IEnumerable<Incarnation> Helpers(MembershipSnapshot snapshot, long self, IReadOnlyCollection<long> broken, long turn)
+    public static IEnumerable<Incarnation> Helpers(
+        MembershipSnapshot snapshot,
+        long self,
+        IReadOnlyCollection<long> broken,
+        long turn
+    )
     {
-        if (broken.Count > BrokenMax) return [];
+        if (broken.Count > BrokenMax)
+            return [];
         var all = snapshot.Members.Where(row => row.Id != self && !broken.Contains(row.Id)).ToList();
-        return Enumerable.Range(0, Math.Min(AskedAtOnce, all.Count)).Select(i => all[(int)((turn * AskedAtOnce + i) % all.Count)]);
+        return Enumerable
+            .Range(0, Math.Min(AskedAtOnce, all.Count))
+            .Select(i => all[(int)((turn * AskedAtOnce + i) % all.Count)]);
     }
 }

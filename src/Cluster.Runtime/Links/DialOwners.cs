@@ -26,11 +26,13 @@ internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 
     protected override void TellInternal(object message, IActorRef sender)
     {
-        if (message is DisassociatedEvent { IsInbound: false } stopped) End(stopped.RemoteAddress);
+        if (message is DisassociatedEvent { IsInbound: false } stopped)
+            End(stopped.RemoteAddress);
     }
 
     private void End(Address peer)
     {
-        if (_owners.TryRemove(LinkWays.KeyOf(peer), out var owner)) owner.SetResult();
+        if (_owners.TryRemove(LinkWays.KeyOf(peer), out var owner))
+            owner.SetResult();
     }
 }

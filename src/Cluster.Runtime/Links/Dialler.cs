@@ -26,29 +26,40 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
         {
             using var limit = Connector.Limit(stop);
             var through = ways.To(peer);
-            var dialled = through is null ? connector.DialAsync(peer, limit.Token) : Passage.DialAsync(connector, peer, through, limit.Token);
+            var dialled = through is null
+                ? connector.DialAsync(peer, limit.Token)
+                : Passage.DialAsync(connector, peer, through, limit.Token);
             while (await Task.WhenAny(dialled, Task.Delay(LookEvery)).ConfigureAwait(false) != dialled)
-                if (IsOver() || ways.To(peer) != through) await limit.CancelAsync().ConfigureAwait(false);
+                if (IsOver() || ways.To(peer) != through)
+                    await limit.CancelAsync().ConfigureAwait(false);
             try
             {
                 var connection = await dialled.ConfigureAwait(false);
-                if (!abandoned.IsCompleted) return (connection, through is not null);
+                if (!abandoned.IsCompleted)
+                    return (connection, through is not null);
                 connection.Dispose();
                 throw new OperationCanceledException();
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {
-                if (ways.To(peer) != through && !IsOver()) continue;
+                if (ways.To(peer) != through && !IsOver())
+                    continue;
                 if (member is not null && !IsOver())
                 {
                     ways.Missed(member);
                     await Task.Delay(AgainAfter).ConfigureAwait(false);
                 }
-                if (member is null || IsOver()) throw new InvalidAssociationException($"No link to {peer}: {(cause is OperationCanceledException ? "no answer" : cause.Message)}");
+                if (member is null || IsOver())
+                    throw new InvalidAssociationException(
+                        $"No link to {peer}: {(cause is OperationCanceledException ? "no answer" : cause.Message)}"
+                    );
             }
         }
 
-        bool IsOver() => stop.IsCancellationRequested || abandoned.IsCompleted || Stopwatch.GetElapsedTime(since) > within * 0.9
+        bool IsOver() =>
+            stop.IsCancellationRequested
+            || abandoned.IsCompleted
+            || Stopwatch.GetElapsedTime(since) > within * 0.9
             || (member is not null && ways.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
     }
 
@@ -58,8 +69,10 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
         using var limit = Connector.Limit(stop);
         try
         {
-            if (through is null) (await connector.KnockAsync(peer, limit.Token).ConfigureAwait(false)).Dispose();
-            else (await Passage.DialAsync(connector, peer, through, limit.Token).ConfigureAwait(false)).Dispose();
+            if (through is null)
+                (await connector.KnockAsync(peer, limit.Token).ConfigureAwait(false)).Dispose();
+            else
+                (await Passage.DialAsync(connector, peer, through, limit.Token).ConfigureAwait(false)).Dispose();
             return true;
         }
         catch (Exception cause) when (Connection.IsBreak(cause))

@@ -18,9 +18,12 @@ internal static class Frames
     public static byte[]? Take(ref ReadOnlySequence<byte> bytes, long bytesMax)
     {
         var reader = new SequenceReader<byte>(bytes);
-        if (!reader.TryReadLittleEndian(out int length)) return null;
-        if (length < 0 || length > bytesMax) throw new InvalidDataException($"a frame has {(uint)length} bytes, more than maximum-frame-size");
-        if (!reader.TryReadExact(length, out var frame)) return null;
+        if (!reader.TryReadLittleEndian(out int length))
+            return null;
+        if (length < 0 || length > bytesMax)
+            throw new InvalidDataException($"a frame has {(uint)length} bytes, more than maximum-frame-size");
+        if (!reader.TryReadExact(length, out var frame))
+            return null;
         bytes = reader.UnreadSequence;
         return frame.ToArray();
     }

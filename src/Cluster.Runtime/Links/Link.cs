@@ -31,7 +31,8 @@ internal sealed class Link(Connection connection, Address local, Address remote)
 
     public override bool Write(ByteString payload)
     {
-        if (Volatile.Read(ref _unsentBytes) >= UnsentBytesMax || !_unsent.Writer.TryWrite(payload)) return false;
+        if (Volatile.Read(ref _unsentBytes) >= UnsentBytesMax || !_unsent.Writer.TryWrite(payload))
+            return false;
         Interlocked.Add(ref _unsentBytes, payload.Length);
         return true;
     }
@@ -73,7 +74,8 @@ internal sealed class Link(Connection connection, Address local, Address remote)
             while (await _unsent.Reader.WaitToReadAsync().ConfigureAwait(false))
             {
                 var bytes = 0;
-                for (; bytes < BatchBytes && _unsent.Reader.TryRead(out var frame); bytes += frame.Length) connection.Write(frame.Span);
+                for (; bytes < BatchBytes && _unsent.Reader.TryRead(out var frame); bytes += frame.Length)
+                    connection.Write(frame.Span);
                 await connection.FlushAsync().ConfigureAwait(false);
                 Interlocked.Add(ref _unsentBytes, -bytes);
             }
@@ -90,13 +92,17 @@ internal sealed class Link(Connection connection, Address local, Address remote)
         IHandleEventListener? listener = null;
         try
         {
-            listener = await ReadHandlerSource.Task.WaitAsync(TakenWithin).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            if (first is not null) Hear(first);
+            listener = await ReadHandlerSource
+                .Task.WaitAsync(TakenWithin)
+                .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            if (first is not null)
+                Hear(first);
             await connection.ReadAsync(Hear).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is TimeoutException || Connection.IsBreak(cause))
         {
-            if (cause is InvalidDataException) warn($"The link with {RemoteAddress} is ended: {cause.Message}. Give all nodes the same.");
+            if (cause is InvalidDataException)
+                warn($"The link with {RemoteAddress} is ended: {cause.Message}. Give all nodes the same.");
         }
         finally
         {

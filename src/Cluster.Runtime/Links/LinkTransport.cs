@@ -37,9 +37,16 @@ internal sealed class LinkTransport : Transport
         (System, Config, SchemeIdentifier) = (system, config, "ssl.tcp");
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size", null)!.Value;
         _ways = system.Settings.Setup.Get<LinkWays>().Value;
-        _connector = new Connector(_ways.Secret, MaximumPayloadBytes + WrapBytes, config.GetBoolean("dns-use-ipv6") ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork);
+        _connector = new Connector(
+            _ways.Secret,
+            MaximumPayloadBytes + WrapBytes,
+            config.GetBoolean("dns-use-ipv6") ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork
+        );
         Dialler = new Dialler(_connector, _ways, _stop.Token);
-        system.EventStream.Subscribe(_owners = new DialOwners(((ExtendedActorSystem)system).Provider), typeof(DisassociatedEvent));
+        system.EventStream.Subscribe(
+            _owners = new DialOwners(((ExtendedActorSystem)system).Provider),
+            typeof(DisassociatedEvent)
+        );
         _ways.Transport = this;
     }
 
@@ -52,13 +59,20 @@ internal sealed class LinkTransport : Transport
     public override async Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
         var host = Config.GetString("hostname");
-        _listener = new TcpListener(host.Length == 0 ? IPAddress.Any : await _connector.ResolveAsync(host, _stop.Token).ConfigureAwait(false), Config.GetInt("port"));
-        if (_listener.LocalEndpoint is IPEndPoint at && at.Address.Equals(IPAddress.IPv6Any)) _listener.Server.DualMode = true;
+        _listener = new TcpListener(
+            host.Length == 0 ? IPAddress.Any : await _connector.ResolveAsync(host, _stop.Token).ConfigureAwait(false),
+            Config.GetInt("port")
+        );
+        if (_listener.LocalEndpoint is IPEndPoint at && at.Address.Equals(IPAddress.IPv6Any))
+            _listener.Server.DualMode = true;
         _listener.Start();
         _self = AddressOf(
             Config.GetString("public-hostname") is { Length: > 0 } name ? name : host,
-            Config.GetInt("public-port") is > 0 and var port ? port : ((IPEndPoint)_listener.LocalEndpoint).Port);
-        var taker = new TaskCompletionSource<IAssociationEventListener>(TaskCreationOptions.RunContinuationsAsynchronously);
+            Config.GetInt("public-port") is > 0 and var port ? port : ((IPEndPoint)_listener.LocalEndpoint).Port
+        );
+        var taker = new TaskCompletionSource<IAssociationEventListener>(
+            TaskCreationOptions.RunContinuationsAsynchronously
+        );
         _ = AcceptAsync(_listener, taker.Task);
         return (_self, taker);
     }
@@ -66,7 +80,9 @@ internal sealed class LinkTransport : Transport
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         var abandoned = _owners.Add(remoteAddress);
-        var (connection, isDetour) = await Dialler.DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout"), abandoned).ConfigureAwait(false);
+        var (connection, isDetour) = await Dialler
+            .DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout"), abandoned)
+            .ConfigureAwait(false);
         var link = new Link(connection, _self, remoteAddress) { IsDialled = true, IsDetour = isDetour };
         _ = RunAsync(link, first: null);
         _ = link.HangUpAfterAsync(abandoned);
@@ -89,13 +105,17 @@ internal sealed class LinkTransport : Transport
             {
                 var takes = await taker.WaitAsync(_stop.Token).ConfigureAwait(false);
                 var socket = await listener.AcceptSocketAsync(_stop.Token).ConfigureAwait(false);
-                if (_strangers.CurrentCount == 0) Warn($"{StrangersMax} callers of this node's link show no secret, and members wait behind them. Close the port to strangers.");
+                if (_strangers.CurrentCount == 0)
+                    Warn(
+                        $"{StrangersMax} callers of this node's link show no secret, and members wait behind them. Close the port to strangers."
+                    );
                 await _strangers.WaitAsync().ConfigureAwait(false); // A stop ends them all.
                 _ = Task.Run(() => AnswerAsync(socket, takes));
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {
-                if (!_stop.IsCancellationRequested) Warn($"A link cannot be taken: {cause.Message}");
+                if (!_stop.IsCancellationRequested)
+                    Warn($"A link cannot be taken: {cause.Message}");
                 await Task.Delay(AgainAfter).ConfigureAwait(false);
             }
         }
@@ -117,19 +137,30 @@ internal sealed class LinkTransport : Transport
             }
             else if (_ways.MemberAt(wanted) is { } member)
             {
-                using var target = await _connector.DialAsync(Address.Parse(member.Address), limit.Token).ConfigureAwait(false);
+                using var target = await _connector
+                    .DialAsync(Address.Parse(member.Address), limit.Token)
+                    .ConfigureAwait(false);
                 await Passage.CarryAsync(caller, target, _stop.Token).ConfigureAwait(false);
             }
         }
         catch (Exception cause) when (Connection.IsBreak(cause))
         {
-            if (cause is AuthenticationException) Warn($"A link from {from.Address} is refused; if that is a node, compare Cluster:Secret. {cause.Message}");
+            if (cause is AuthenticationException)
+                Warn(
+                    $"A link from {from.Address} is refused; if that is a node, compare Cluster:Secret. {cause.Message}"
+                );
         }
 
         async Task<Connection> KnowAsync()
         {
-            try { return await _connector.AcceptAsync(socket, limit.Token).ConfigureAwait(false); }
-            finally { _strangers.Release(); }
+            try
+            {
+                return await _connector.AcceptAsync(socket, limit.Token).ConfigureAwait(false);
+            }
+            finally
+            {
+                _strangers.Release();
+            }
         }
     }
 
@@ -141,12 +172,18 @@ internal sealed class LinkTransport : Transport
     }
 
     private Address AddressOf(string host, int port) =>
-        new(SchemeIdentifier, System.Name, IPAddress.TryParse(host, out var ip) && ip.AddressFamily == AddressFamily.InterNetworkV6 ? $"[{ip}]" : host, port);
+        new(
+            SchemeIdentifier,
+            System.Name,
+            IPAddress.TryParse(host, out var ip) && ip.AddressFamily == AddressFamily.InterNetworkV6 ? $"[{ip}]" : host,
+            port
+        );
 
     /// <summary>Seldom: anybody who reaches the port can cause it.</summary>
     private void Warn(string text)
     {
-        if (Environment.TickCount64 < _warnsAt) return;
+        if (Environment.TickCount64 < _warnsAt)
+            return;
         _warnsAt = Environment.TickCount64 + (long)WarnEvery.TotalMilliseconds;
         System.Log.Warning("{0}", text);
     }

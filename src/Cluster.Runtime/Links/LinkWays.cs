@@ -9,7 +9,8 @@ namespace ActorCluster.Links;
 /// <param name="secret">Who shows it is let in.</param>
 /// <param name="fellows">The rows, while this node is in; else none.</param>
 /// <param name="suspect">Told of a member to which no connection can be made.</param>
-internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Incarnation>> fellows, Action<Address> suspect) : Setup
+internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Incarnation>> fellows, Action<Address> suspect)
+    : Setup
 {
     private readonly ConcurrentDictionary<string, Address> _through = [];
 

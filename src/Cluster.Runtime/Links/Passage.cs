@@ -7,16 +7,24 @@ namespace ActorCluster.Links;
 internal static class Passage
 {
     /// <summary>To whom a first frame wants; null where it is for this node.</summary>
-    public static string? TargetOf(byte[] first) => first is [0, .. var address] ? Encoding.UTF8.GetString(address) : null;
+    public static string? TargetOf(byte[] first) =>
+        first is [0, .. var address] ? Encoding.UTF8.GetString(address) : null;
 
-    public static async Task<Connection> DialAsync(Connector connector, Address to, Address through, CancellationToken cancel)
+    public static async Task<Connection> DialAsync(
+        Connector connector,
+        Address to,
+        Address through,
+        CancellationToken cancel
+    )
     {
         var connection = await connector.DialAsync(through, cancel).ConfigureAwait(false);
         try
         {
             connection.Write([0, .. Encoding.UTF8.GetBytes(LinkWays.KeyOf(to))]);
             await connection.FlushAsync(cancel).ConfigureAwait(false);
-            return await connection.ReadOneAsync(cancel).ConfigureAwait(false) is [0] ? connection : throw new IOException($"{through} passes nothing on.");
+            return await connection.ReadOneAsync(cancel).ConfigureAwait(false) is [0]
+                ? connection
+                : throw new IOException($"{through} passes nothing on.");
         }
         catch
         {

@@ -47,15 +47,22 @@ internal sealed class ClusterSecret
     /// <summary>Whether the certificate was made by a node that knows one of the secrets.</summary>
     public bool IsOurs(X509Certificate2? certificate) =>
         certificate?.PublicKey.ExportSubjectPublicKeyInfo() is { } shown
-            && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
+        && _keys.Any(key => CryptographicOperations.FixedTimeEquals(key, shown));
 
     private static X509Certificate2 Certify(ECDsa key, X509KeyStorageFlags storage)
     {
         var request = new CertificateRequest("CN=ActorCluster node", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], critical: false));
+            new X509EnhancedKeyUsageExtension(
+                [new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")],
+                critical: false
+            )
+        );
         // Only the key is checked, so the certificate is valid whatever the clocks say.
-        using var made = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, new DateTimeOffset(9999, 1, 1, 0, 0, 0, TimeSpan.Zero));
+        using var made = request.CreateSelfSigned(
+            DateTimeOffset.UnixEpoch,
+            new DateTimeOffset(9999, 1, 1, 0, 0, 0, TimeSpan.Zero)
+        );
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pfx), null, storage);
     }
 
@@ -64,7 +71,9 @@ internal sealed class ClusterSecret
         // A number from 1 to the curve's order minus one. The 16 extra bytes remove the modulo bias.
         var order = BigInteger.Parse(
             "00ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551",
-            NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+            NumberStyles.AllowHexSpecifier,
+            CultureInfo.InvariantCulture
+        );
         var drawn = new BigInteger(Derive(secret, "actorcluster link key v1", 48), isUnsigned: true, isBigEndian: true);
         var number = (drawn % (order - 1)) + 1;
         var d = new byte[32];

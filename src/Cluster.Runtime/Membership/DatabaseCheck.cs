@@ -9,7 +9,11 @@ namespace ActorCluster.Membership;
 internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPreparationStep
 {
     public static readonly IReadOnlyList<Migration> Schema =
-        [NodeSchema.First, new("store", 1, KnownStore.Statements), new("store", 2, StoreOrigin.Statements)];
+    [
+        NodeSchema.First,
+        new("store", 1, KnownStore.Statements),
+        new("store", 2, StoreOrigin.Statements),
+    ];
 
     private string _id = "";
 
@@ -21,14 +25,17 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
         var place = StoreLocation.Describe(store);
         if (await Migrations.ExistsAsync(db, store, StorePreparation.HalfRestored).ConfigureAwait(false))
             throw new ClusterStartException(StorePreparation.NotRestored(store));
-        if (!await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false)) return;
+        if (!await Migrations.ExistsAsync(db, store, "ac_cluster").ConfigureAwait(false))
+            return;
 
-        var version = await db.CountAsync(
-            $"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}").ConfigureAwait(false);
-        if (version <= NodeSchema.Version) return;
+        var version = await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}")
+            .ConfigureAwait(false);
+        if (version <= NodeSchema.Version)
+            return;
         throw new ClusterStartException(
-            $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. " +
-            "Start the newer release that wrote it, or name another database.");
+            $"{place} has schema version {version}; this build knows up to {NodeSchema.Version}. "
+                + "Start the newer release that wrote it, or name another database."
+        );
     }
 
     public async Task<string?> AfterMigrationsAsync(StoreSession db)

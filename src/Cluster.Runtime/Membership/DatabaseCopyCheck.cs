@@ -26,10 +26,14 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
     /// <summary>True once the member has said that it does not know this node. Asks again until it has an answer.</summary>
     public bool IsUnknownTo(Incarnation member)
     {
-        if (!_answers.TryGetValue(member.Id, out var answer) || answer is { IsCompleted: true, IsCompletedSuccessfully: false })
+        if (
+            !_answers.TryGetValue(member.Id, out var answer)
+            || answer is { IsCompleted: true, IsCompletedSuccessfully: false }
+        )
         {
             var question = $"{member.Id} {self.Id}";
-            answer = _answers[member.Id] = system.ActorSelection($"{member.Address}/user/{ActorName}")
+            answer = _answers[member.Id] = system
+                .ActorSelection($"{member.Address}/user/{ActorName}")
                 .Ask<object>(question, AnswersWithin);
         }
 
@@ -40,16 +44,20 @@ internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
     {
         protected override void OnReceive(object message)
         {
-            if (message is string question && question.Split(' ') is [var member, var asker]) _ = AnswerAsync(member, asker, Sender);
+            if (message is string question && question.Split(' ') is [var member, var asker])
+                _ = AnswerAsync(member, asker, Sender);
         }
 
         private async Task AnswerAsync(string member, string asker, IActorRef sender)
         {
             try
             {
-                var ids = (await read().ConfigureAwait(false)).Incarnations.Select(incarnation => $"{incarnation.Id}").ToHashSet();
+                var ids = (await read().ConfigureAwait(false))
+                    .Incarnations.Select(incarnation => $"{incarnation.Id}")
+                    .ToHashSet();
                 // A node that has merely taken over the member's address belongs to another cluster, and has nothing to say.
-                if (ids.Contains(member)) sender.Tell(ids.Contains(asker) ? Known : Unknown, ActorRefs.NoSender);
+                if (ids.Contains(member))
+                    sender.Tell(ids.Contains(asker) ? Known : Unknown, ActorRefs.NoSender);
             }
             catch (StoreUnavailableException)
             {

@@ -22,7 +22,11 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
         RequestAsync(node, null, cancel, heedsChecker: true);
 
     public async Task<DrainAnswer> RequestAsync(
-        string name, DateTimeOffset? drainBy, CancellationToken cancel, bool heedsChecker = false)
+        string name,
+        DateTimeOffset? drainBy,
+        CancellationToken cancel,
+        bool heedsChecker = false
+    )
     {
         if (node.Membership is not { Joined.IsCompleted: true, Ended.IsCompleted: false } own)
             return new DrainAnswer(false, node.NotStarted ?? $"{node.Name} is no member yet; ask another node.");
@@ -31,12 +35,17 @@ internal sealed class Drains(NodeState node, TimeProvider time) : IDrains
             var members = (await own.Table.ReadAsync().WaitAsync(cancel).ConfigureAwait(false)).Members.ToList();
             if (members.FindLast(row => row.Name == name) is not { } incarnation)
                 return new DrainAnswer(
-                    false, $"{name} is no live member; members are {string.Join(", ", members.Select(row => row.Name))}.");
+                    false,
+                    $"{name} is no live member; members are {string.Join(", ", members.Select(row => row.Name))}."
+                );
             if (heedsChecker && incarnation.DrainBy == ByChecker)
                 return new DrainAnswer(false, $"A checker drains {name} until it passes; the events say which.");
             return await own.Table.DrainAsync(incarnation.Id, drainBy).WaitAsync(cancel).ConfigureAwait(false)
                 ? new DrainAnswer(true, "")
-                : new DrainAnswer(false, "No other node would be left that takes rooms. Start one, or take back the order for another node.");
+                : new DrainAnswer(
+                    false,
+                    "No other node would be left that takes rooms. Start one, or take back the order for another node."
+                );
         }
         catch (StoreUnavailableException failure)
         {

@@ -21,14 +21,19 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
     /// <param name="reasons">What a node that runs its own cluster would try.</param>
     /// <param name="isMember">Akka.Cluster still counts the row's node as a member.</param>
     public static ImmutableArray<DownReason> Allowed(ImmutableArray<DownReason> reasons, bool isMember) =>
-        [.. reasons.Where(reason => reason == DownReason.Crashed || (!isMember && reason is DownReason.Silent or DownReason.Unresponsive))];
+        [
+            .. reasons.Where(reason =>
+                reason == DownReason.Crashed || (!isMember && reason is DownReason.Silent or DownReason.Unresponsive)
+            ),
+        ];
 
     public static bool IsMember(Cluster cluster, Incarnation incarnation) =>
         cluster.State.Members.Any(member => incarnation.Is(member.UniqueAddress) && member.Status != MemberStatus.Down);
 
     public async Task<JoinOutcome> NextAsync(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
-        if (cluster.SelfMember.Status != MemberStatus.Up) return Wait("the actor system is not up in its Akka.NET cluster yet", now);
+        if (cluster.SelfMember.Status != MemberStatus.Up)
+            return Wait("the actor system is not up in its Akka.NET cluster yet", now);
         if (snapshot.Find(self.Id) is { State: IncarnationState.Starting })
         {
             if (!snapshot.Members.Any())
@@ -49,14 +54,19 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
     /// </summary>
     private JoinOutcome WaitFor(Incarnation other, MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
-        if (!monitor.HasHeartbeat(other)) return Wait($"the row of {other.Name}, which is no member, has not expired yet", now);
-        var conflict = $"{other.Name} at {other.Address} uses the same tables, but is no member of this Akka.NET cluster.";
+        if (!monitor.HasHeartbeat(other))
+            return Wait($"the row of {other.Name}, which is no member, has not expired yet", now);
+        var conflict =
+            $"{other.Name} at {other.Address} uses the same tables, but is no member of this Akka.NET cluster.";
         return snapshot.SecretFingerprint.Length == 0
             ? Wait($"{conflict} Stop it, or give one of the two clusters another database with WithClusterStore", now)
-            : new JoinOutcome(End: new NodeEnd(
-                ExitCodes.StoreMismatch,
-                $"{conflict} It runs with WithClusterNode. Stop that cluster first, or name another database with WithClusterStore.",
-                Restarts: false));
+            : new JoinOutcome(
+                End: new NodeEnd(
+                    ExitCodes.StoreMismatch,
+                    $"{conflict} It runs with WithClusterNode. Stop that cluster first, or name another database with WithClusterStore.",
+                    Restarts: false
+                )
+            );
     }
 
     private JoinOutcome Wait(string reason, TimeSpan now)
@@ -67,7 +77,8 @@ internal sealed class ExistingClusterJoiner(Cluster cluster, MembershipTable tab
             _waitsSince = now;
             _isLogged = false;
         }
-        if (_isLogged || now - _waitsSince < WorthLoggingAfter) return default;
+        if (_isLogged || now - _waitsSince < WorthLoggingAfter)
+            return default;
         _isLogged = true;
         return new JoinOutcome(WaitReason: reason);
     }

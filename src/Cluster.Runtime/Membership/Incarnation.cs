@@ -84,33 +84,44 @@ internal sealed record Incarnation
     public static long NewId() => BitConverter.ToInt64(RandomNumberGenerator.GetBytes(8)) & long.MaxValue;
 
     /// <summary>A new incarnation for this actor system.</summary>
-    public static Incarnation Of(Cluster cluster, string name) => new()
-    {
-        Id = NewId(),
-        Name = name,
-        Address = cluster.SelfAddress.ToString(),
-        Uid = cluster.SelfUniqueAddress.Uid,
-        Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
-    };
+    public static Incarnation Of(Cluster cluster, string name) =>
+        new()
+        {
+            Id = NewId(),
+            Name = name,
+            Address = cluster.SelfAddress.ToString(),
+            Uid = cluster.SelfUniqueAddress.Uid,
+            Roles = string.Join(',', cluster.SelfRoles.Order(StringComparer.Ordinal)),
+        };
 
     /// <summary>
     /// Adds what a node announces about itself. Capabilities are stored among the roles, where older releases ignore
     /// them.
     /// </summary>
-    public Incarnation With(RuntimeOptions options, IEnumerable<string> capabilities) => this with
-    {
-        Url = options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
-            && LanAddress.Is(new Uri(options.Node.Clients).IdnHost) ? "" : options.Node.Clients,
-        Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
-        Roles = string.Join(',', [.. CommaList.Split(Roles), .. options.Node.DisableLan ? [NoLan] : (string[])[], .. capabilities]),
-        Zone = options.Node.Zone,
-        Capacity = options.Node.Capacity,
-    };
+    public Incarnation With(RuntimeOptions options, IEnumerable<string> capabilities) =>
+        this with
+        {
+            Url =
+                options.Node is { DisableLan: true, IsListed: false, Clients.Length: > 0 }
+                && LanAddress.Is(new Uri(options.Node.Clients).IdnHost)
+                    ? ""
+                    : options.Node.Clients,
+            Description = OneLine.Of(options.Descriptions.GetValueOrDefault(Name, ""), 200),
+            Roles = string.Join(
+                ',',
+                [.. CommaList.Split(Roles), .. options.Node.DisableLan ? [NoLan] : (string[])[], .. capabilities]
+            ),
+            Zone = options.Node.Zone,
+            Capacity = options.Node.Capacity,
+        };
 
     /// <inheritdoc cref="ChatNode.ListenUrl" />
     public string ListenUrl() =>
-        CommaList.Split(Roles)
-            .FirstOrDefault(role => role.StartsWith(ChatNode.ListensAt, StringComparison.Ordinal))?[ChatNode.ListensAt.Length..] ?? "";
+        CommaList
+            .Split(Roles)
+            .FirstOrDefault(role => role.StartsWith(ChatNode.ListensAt, StringComparison.Ordinal))
+            ?[ChatNode.ListensAt.Length..]
+        ?? "";
 
     public bool Is(UniqueAddress member) => member.Uid == Uid && member.Address.ToString() == Address;
 

@@ -28,12 +28,17 @@ internal static class LinkKeyImport
         catch (CryptographicException cause)
         {
             var reason = cause.Message.ReplaceLineEndings(" ").TrimEnd(' ', '.');
-            throw new ClusterStartException($"The key for links between nodes cannot be loaded: {reason}. {FixOn(system)}", cause);
+            throw new ClusterStartException(
+                $"The key for links between nodes cannot be loaded: {reason}. {FixOn(system)}",
+                cause
+            );
         }
     }
 
     private static string FixOn(OSPlatform system) =>
-        system == OSPlatform.Windows ? "In IIS, set \"Load User Profile\" of the application pool; in Azure App Service, set WEBSITE_LOAD_USER_PROFILE=1."
-        : system == OSPlatform.OSX ? "It is kept in a temporary keychain, so let this process write to the folder in TMPDIR."
+        system == OSPlatform.Windows
+            ? "In IIS, set \"Load User Profile\" of the application pool; in Azure App Service, set WEBSITE_LOAD_USER_PROFILE=1."
+        : system == OSPlatform.OSX
+            ? "It is kept in a temporary keychain, so let this process write to the folder in TMPDIR."
         : "Check that OpenSSL is installed, and that its configuration allows ECDSA with P-256 and PKCS #12.";
 }

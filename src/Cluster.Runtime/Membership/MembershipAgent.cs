@@ -56,8 +56,14 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <param name="times">When other nodes count as failed.</param>
     /// <param name="log">For the operator.</param>
     public MembershipAgent(
-        ActorSystem system, MembershipTable table, Incarnation self, IJoiner joiner, DowningRules rules,
-        NodeTimes times, ILogger log)
+        ActorSystem system,
+        MembershipTable table,
+        Incarnation self,
+        IJoiner joiner,
+        DowningRules rules,
+        NodeTimes times,
+        ILogger log
+    )
     {
         Table = table;
         Self = self;
@@ -107,7 +113,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// </summary>
     public bool IsStranded => HasLostStore && !_snapshot.Members.All(IsReachable);
 
-    private bool HasLostStore => _joined.Task.IsCompleted && Stopwatch.GetElapsedTime(ReadAt) >= _times.UnresponsiveAfter;
+    private bool HasLostStore =>
+        _joined.Task.IsCompleted && Stopwatch.GetElapsedTime(ReadAt) >= _times.UnresponsiveAfter;
 
     /// <summary>What the start waits for; null if it does not wait.</summary>
     public string? WaitsFor => _joined.Task.IsCompleted ? null : _joiner.WaitsFor;
@@ -120,7 +127,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>A second call does nothing.</summary>
     public void Start()
     {
-        if (_isStarted) return;
+        if (_isStarted)
+            return;
         _isStarted = true;
         ThreadPoolGuard.Start();
         _loop = Task.Run(RunAsync);
@@ -129,7 +137,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>Checks a node at once, because a connection to it has broken or cannot be made.</summary>
     public void Suspect(Address address)
     {
-        if (address == _cluster.SelfAddress) return;
+        if (address == _cluster.SelfAddress)
+            return;
         _suspects[address.ToString()] = Stopwatch.GetTimestamp();
         Wake();
     }
@@ -143,8 +152,18 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// </summary>
     public void QuarantinedBy(Address by)
     {
-        if (HasLostStore && !_leaving && _snapshot.Members.FirstOrDefault(row => row.Address == by.ToString()) is { } member)
-            End(new NodeEnd(ExitCodes.Down, $"it cannot reach the database, and {member.Name} continues without it", Restarts: true));
+        if (
+            HasLostStore
+            && !_leaving
+            && _snapshot.Members.FirstOrDefault(row => row.Address == by.ToString()) is { } member
+        )
+            End(
+                new NodeEnd(
+                    ExitCodes.Down,
+                    $"it cannot reach the database, and {member.Name} continues without it",
+                    Restarts: true
+                )
+            );
     }
 
     /// <summary>
@@ -157,7 +176,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// </summary>
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _isDisposed, 1) == 1) return;
+        if (Interlocked.Exchange(ref _isDisposed, 1) == 1)
+            return;
         _leaving = true;
         _ended.TrySetResult(new NodeEnd(ExitCodes.Left, LeftGracefully, Restarts: false));
         Wake();
@@ -165,7 +185,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
         var reason = _ended.Task.Result is { Restarts: true } end ? end.Reason : LeftGracefully;
         try
         {
-            if (_isRegistered) await Table.LeaveAsync(reason).ConfigureAwait(false);
+            if (_isRegistered)
+                await Table.LeaveAsync(reason).ConfigureAwait(false);
         }
         catch (StoreUnavailableException)
         {
@@ -177,7 +198,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>Reads the table now, because it has changed or the connection may be lost.</summary>
     public void Wake()
     {
-        if (_wake.CurrentCount == 0) _wake.Release();
+        if (_wake.CurrentCount == 0)
+            _wake.Release();
     }
 
     /// <summary>Reads the table now, and waits up to one heartbeat interval for the new <see cref="Snapshot"/>.</summary>
@@ -196,7 +218,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
             while (!_ended.Task.IsCompleted)
             {
                 var pause = await StepAsync().ConfigureAwait(false);
-                if (pause > TimeSpan.Zero) await _wake.WaitAsync(pause).ConfigureAwait(false);
+                if (pause > TimeSpan.Zero)
+                    await _wake.WaitAsync(pause).ConfigureAwait(false);
             }
         }
         catch (ClusterStartException rejection)
@@ -233,9 +256,12 @@ internal sealed class MembershipAgent : IAsyncDisposable
             snapshot = await Table.HeartbeatAsync().ConfigureAwait(false);
             ReadAt = askedAt;
             DetectLostCommits(snapshot);
-            if (FollowsAkka && EndAccordingTo(snapshot) is not null) return await RegisterAgainAsync().ConfigureAwait(false);
-            else if (EndAccordingTo(snapshot) is { } end) End(end);
-            else if (!_ended.Task.IsCompleted) snapshot = await DownOthersAsync(snapshot).ConfigureAwait(false);
+            if (FollowsAkka && EndAccordingTo(snapshot) is not null)
+                return await RegisterAgainAsync().ConfigureAwait(false);
+            else if (EndAccordingTo(snapshot) is { } end)
+                End(end);
+            else if (!_ended.Task.IsCompleted)
+                snapshot = await DownOthersAsync(snapshot).ConfigureAwait(false);
             StoreAnswered();
         }
         catch (StoreUnavailableException failure)
@@ -243,19 +269,32 @@ internal sealed class MembershipAgent : IAsyncDisposable
             return StoreFailed(failure);
         }
         _snapshot = snapshot;
-        foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= SuspicionMax)) _suspects.TryRemove(old);
-        if (_ended.Task.IsCompleted) return HeartbeatInterval;
+        foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= SuspicionMax))
+            _suspects.TryRemove(old);
+        if (_ended.Task.IsCompleted)
+            return HeartbeatInterval;
         var waits = !FollowsAkka && _downer.DownMarked(snapshot, Now);
         if (AdmitsOnlyRegistered && _joined.Task.IsCompleted)
-            foreach (var unregistered in _downer.DownUnregistered(members, snapshot)) _log.Stranger(unregistered.ToString());
-        if (!_leaving && (!_joined.Task.IsCompleted || (FollowsAkka && snapshot.Find(Self.Id)?.State != IncarnationState.Up)))
+            foreach (var unregistered in _downer.DownUnregistered(members, snapshot))
+                _log.Stranger(unregistered.ToString());
+        if (
+            !_leaving
+            && (!_joined.Task.IsCompleted || (FollowsAkka && snapshot.Find(Self.Id)?.State != IncarnationState.Up))
+        )
         {
-            try { return await JoinAsync(snapshot).ConfigureAwait(false); }
-            catch (StoreUnavailableException failure) { return StoreFailed(failure); }
+            try
+            {
+                return await JoinAsync(snapshot).ConfigureAwait(false);
+            }
+            catch (StoreUnavailableException failure)
+            {
+                return StoreFailed(failure);
+            }
         }
         // The waits of two sides differ by a second, so reading once a second would leave their order to chance.
-        waits |= snapshot.Members.Any(
-            row => _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval);
+        waits |= snapshot.Members.Any(row =>
+            _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval
+        );
         return HasSuspects(snapshot) ? SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5)
             : waits ? HeartbeatInterval / 4
             : HeartbeatInterval;
@@ -279,54 +318,76 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private void DetectLostCommits(MembershipSnapshot snapshot)
     {
         var heartbeat = snapshot.Find(Self.Id)?.Heartbeat ?? 0;
-        if (heartbeat < _heartbeat || (_timeline.Length > 0 && Table.Timeline != _timeline)) StoreLostCommits?.Invoke();
+        if (heartbeat < _heartbeat || (_timeline.Length > 0 && Table.Timeline != _timeline))
+            StoreLostCommits?.Invoke();
         _heartbeat = heartbeat;
         _timeline = Table.Timeline;
     }
 
     /// <summary>Why this incarnation has ended according to the table; null if it has not.</summary>
-    private NodeEnd? EndAccordingTo(MembershipSnapshot snapshot) => snapshot.Find(Self.Id) switch
-    {
-        null => new NodeEnd(ExitCodes.Down, "the database no longer lists this incarnation", Restarts: true),
-        { State: IncarnationState.Down } self =>
-            new NodeEnd(ExitCodes.Down, $"it was downed while it was running: {self.DownReason}", Restarts: true),
-        { State: IncarnationState.Up or IncarnationState.Bootstrapping } self when self.Cluster != snapshot.Cluster =>
-            new NodeEnd(ExitCodes.Down, "another cluster has taken the place of its own", Restarts: true),
-        _ => null,
-    };
+    private NodeEnd? EndAccordingTo(MembershipSnapshot snapshot) =>
+        snapshot.Find(Self.Id) switch
+        {
+            null => new NodeEnd(ExitCodes.Down, "the database no longer lists this incarnation", Restarts: true),
+            { State: IncarnationState.Down } self => new NodeEnd(
+                ExitCodes.Down,
+                $"it was downed while it was running: {self.DownReason}",
+                Restarts: true
+            ),
+            { State: IncarnationState.Up or IncarnationState.Bootstrapping } self
+                when self.Cluster != snapshot.Cluster => new NodeEnd(
+                ExitCodes.Down,
+                "another cluster has taken the place of its own",
+                Restarts: true
+            ),
+            _ => null,
+        };
 
     /// <summary>Downs the nodes that the rules and the database allow, and returns the table after that.</summary>
     private async Task<MembershipSnapshot> DownOthersAsync(MembershipSnapshot snapshot)
     {
-        foreach (var expected in _expected.Where(_expected.TryRemove)) _decider.Monitor.Expect(expected.Key);
+        foreach (var expected in _expected.Where(_expected.TryRemove))
+            _decider.Monitor.Expect(expected.Key);
         var candidates = _decider.Decide(snapshot, IsReachable, IsSuspect, Now);
-        if (FollowsAkka) candidates = [.. candidates.Select(c => (c.Incarnation, AllowedByAkka(c.Incarnation, c.Reasons)))];
-        else if (_decider.StopReason is { } why && !_leaving) End(new NodeEnd(ExitCodes.Down, why, Restarts: true));
-        if (!_joined.Task.IsCompleted && _joiner.SuspendsDowning(snapshot, _decider.Monitor, Now)) return NoteDowned(snapshot);
+        if (FollowsAkka)
+            candidates = [.. candidates.Select(c => (c.Incarnation, AllowedByAkka(c.Incarnation, c.Reasons)))];
+        else if (_decider.StopReason is { } why && !_leaving)
+            End(new NodeEnd(ExitCodes.Down, why, Restarts: true));
+        if (!_joined.Task.IsCompleted && _joiner.SuspendsDowning(snapshot, _decider.Monitor, Now))
+            return NoteDowned(snapshot);
         var changed = false;
         var self = snapshot.Find(Self.Id)!;
         // A node that is not a member of Akka.Cluster reaches nobody, which says nothing about the others.
-        if (self.State == IncarnationState.Up
-            && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting))
+        if (
+            self.State == IncarnationState.Up
+            && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting)
+        )
             return NoteDowned(snapshot);
         var partitioned = new List<Incarnation>();
         foreach (var (incarnation, reasons) in candidates)
         {
             var isDown = false;
             // A leaving node still downs crashed and unresponsive nodes, because they would keep it from leaving.
-            foreach (var reason in reasons.Where(r => r != DownReason.Partitioned && !(_leaving && r == DownReason.Silent)))
+            foreach (
+                var reason in reasons.Where(r => r != DownReason.Partitioned && !(_leaving && r == DownReason.Silent))
+            )
             {
-                isDown = await Table.DownAsync(
-                    incarnation, reason, _decider.Inputs(snapshot, incarnation, reason)).ConfigureAwait(false);
-                if (isDown) break;
+                isDown = await Table
+                    .DownAsync(incarnation, reason, _decider.Inputs(snapshot, incarnation, reason))
+                    .ConfigureAwait(false);
+                if (isDown)
+                    break;
             }
-            if (!isDown && !_leaving && reasons.Contains(DownReason.Partitioned)) partitioned.Add(incarnation);
+            if (!isDown && !_leaving && reasons.Contains(DownReason.Partitioned))
+                partitioned.Add(incarnation);
             changed |= isDown;
         }
         if (partitioned.Count > 0)
-            changed |= await Table.DownPartitionedAsync(
-                partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned)).ConfigureAwait(false);
-        if (!changed) return NoteDowned(snapshot);
+            changed |= await Table
+                .DownPartitionedAsync(partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned))
+                .ConfigureAwait(false);
+        if (!changed)
+            return NoteDowned(snapshot);
         return NoteDowned(await Table.HeartbeatAsync().ConfigureAwait(false));
     }
 
@@ -336,15 +397,23 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>Logs newly downed nodes. A crashed node cannot read its status, so it gets no grace period.</summary>
     private MembershipSnapshot NoteDowned(MembershipSnapshot snapshot)
     {
-        var newlyDown = snapshot.Incarnations
-            .Where(row => row.State == IncarnationState.Down && _snapshot.Find(row.Id) is { State: not IncarnationState.Down });
+        var newlyDown = snapshot.Incarnations.Where(row =>
+            row.State == IncarnationState.Down && _snapshot.Find(row.Id) is { State: not IncarnationState.Down }
+        );
         foreach (var incarnation in newlyDown)
         {
             _log.IsOut(
                 incarnation.DownReason == LeftGracefully ? LogLevel.Information : LogLevel.Warning,
-                incarnation.Name, incarnation.DownReason);
-            Decisions = [.. Decisions.TakeLast(DecisionsKept - 1), $"{incarnation.Name} is down: {incarnation.DownReason}"];
-            if (DownReasons.SkipsGracePeriod(incarnation.DownReason)) _downer.SkipGracePeriod(incarnation);
+                incarnation.Name,
+                incarnation.DownReason
+            );
+            Decisions =
+            [
+                .. Decisions.TakeLast(DecisionsKept - 1),
+                $"{incarnation.Name} is down: {incarnation.DownReason}",
+            ];
+            if (DownReasons.SkipsGracePeriod(incarnation.DownReason))
+                _downer.SkipGracePeriod(incarnation);
         }
         return snapshot;
     }
@@ -352,17 +421,23 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private async Task<TimeSpan> JoinAsync(MembershipSnapshot snapshot)
     {
         var outcome = await _joiner.NextAsync(snapshot, _decider.Monitor, Now).ConfigureAwait(false);
-        if (outcome.End is { } end) End(end);
+        if (outcome.End is { } end)
+            End(end);
         if (outcome.IsMember)
         {
             _joined.TrySetResult();
             var others = snapshot.Members.Where(other => other.Id != Self.Id).Select(other => other.Name);
             _log.IsIn(
                 Self.Name,
-                string.Join(", ", others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")));
+                string.Join(
+                    ", ",
+                    others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")
+                )
+            );
             return TimeSpan.Zero; // The row has changed.
         }
-        if (outcome.WaitReason is { } reason) _log.Waits(reason);
+        if (outcome.WaitReason is { } reason)
+            _log.Waits(reason);
         return JoiningInterval;
     }
 
@@ -371,10 +446,13 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// Akka.Cluster here. A member that is not up in the table yet is monitored too, because it would block all others.
     /// </summary>
     public bool IsReachable(Incarnation incarnation) =>
-        incarnation.Id == Self.Id || incarnation.State == IncarnationState.Down
-        || (_cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress))
-            ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address))
-            : incarnation.State != IncarnationState.Up);
+        incarnation.Id == Self.Id
+        || incarnation.State == IncarnationState.Down
+        || (
+            _cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress))
+                ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address))
+                : incarnation.State != IncarnationState.Up
+        );
 
     private bool IsSuspect(Incarnation incarnation) =>
         _suspects.TryGetValue(incarnation.Address, out var since) && Stopwatch.GetElapsedTime(since) < SuspicionMax;
@@ -384,7 +462,8 @@ internal sealed class MembershipAgent : IAsyncDisposable
 
     private void StoreAnswered()
     {
-        if (_storeFault is null) return;
+        if (_storeFault is null)
+            return;
         _log.StoreBack(Stopwatch.GetElapsedTime(_storeUnavailableSince).TotalSeconds);
         _storeFault = null;
     }
@@ -401,13 +480,20 @@ internal sealed class MembershipAgent : IAsyncDisposable
             _storeUnavailableSince = Stopwatch.GetTimestamp();
             _storeReasons.Clear();
         }
-        if (_storeReasons.IsNew(failure.Message)) _log.StoreAway(failure.Message);
+        if (_storeReasons.IsNew(failure.Message))
+            _log.StoreAway(failure.Message);
         _storeFault = failure.Message;
-        if (_times.StoreOutageMax > TimeSpan.Zero && Stopwatch.GetElapsedTime(_storeUnavailableSince) > _times.StoreOutageMax)
-            End(new NodeEnd(
-                ExitCodes.StoreMissed,
-                $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): {failure.Message}",
-                Restarts: false));
+        if (
+            _times.StoreOutageMax > TimeSpan.Zero
+            && Stopwatch.GetElapsedTime(_storeUnavailableSince) > _times.StoreOutageMax
+        )
+            End(
+                new NodeEnd(
+                    ExitCodes.StoreMissed,
+                    $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): {failure.Message}",
+                    Restarts: false
+                )
+            );
         // Rooms reject calls until this loop has reached the database again.
         return isFirst ? SuspicionInterval : JoiningInterval;
     }
@@ -415,8 +501,11 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>Ends this incarnation, unless it has ended already.</summary>
     public void End(NodeEnd end)
     {
-        if (!_ended.TrySetResult(end)) return;
-        if (end.ExitCode is ExitCodes.Refused or ExitCodes.StoreMismatch) _log.Refused(end.Reason);
-        else _log.Ends(end.Reason);
+        if (!_ended.TrySetResult(end))
+            return;
+        if (end.ExitCode is ExitCodes.Refused or ExitCodes.StoreMismatch)
+            _log.Refused(end.Reason);
+        else
+            _log.Ends(end.Reason);
     }
 }

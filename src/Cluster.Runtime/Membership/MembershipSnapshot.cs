@@ -10,7 +10,11 @@ namespace ActorCluster.Membership;
 /// <param name="SecretFingerprint">Identifies the cluster's secret (<see cref="ClusterSecret.Fingerprints"/>).</param>
 /// <param name="Incarnations">Sorted by ordinal, then by id. Those that ended recently are included.</param>
 internal sealed record MembershipSnapshot(
-    string Cluster, string Settings, string SecretFingerprint, ImmutableArray<Incarnation> Incarnations)
+    string Cluster,
+    string Settings,
+    string SecretFingerprint,
+    ImmutableArray<Incarnation> Incarnations
+)
 {
     public static readonly MembershipSnapshot Empty = new("", "", "", []);
 

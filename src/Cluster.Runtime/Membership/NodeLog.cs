@@ -32,7 +32,11 @@ internal static partial class NodeLog
     [LoggerMessage(1009, LogLevel.Critical, "The node's own loop failed; the node ends")]
     public static partial void Failed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1010, LogLevel.Information, "{Key} is a setting of the classic engine and has no effect here; you can remove it")]
+    [LoggerMessage(
+        1010,
+        LogLevel.Information,
+        "{Key} is a setting of the classic engine and has no effect here; you can remove it"
+    )]
     public static partial void Ignored(this ILogger log, string key);
 
     [LoggerMessage(1012, LogLevel.Warning, "The witness {Witness} does not count: {Answer}")]
@@ -41,7 +45,11 @@ internal static partial class NodeLog
     [LoggerMessage(EventId = 1013, Message = "{Finding}")]
     public static partial void Found(this ILogger log, LogLevel level, string finding);
 
-    [LoggerMessage(1015, LogLevel.Warning, "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which counts. Change that by: actorcluster settings set")]
+    [LoggerMessage(
+        1015,
+        LogLevel.Warning,
+        "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which counts. Change that by: actorcluster settings set"
+    )]
     public static partial void Differs(this ILogger log, string key, string here, string cluster);
 
     [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}")]
@@ -53,26 +61,45 @@ internal static partial class NodeLog
     [LoggerMessage(1014, LogLevel.Information, "The diagnostics could not run this time: {Reason}")]
     public static partial void NotExamined(this ILogger log, string reason);
 
-    [LoggerMessage(1018, LogLevel.Warning, "The member at {Address} has no row in this node's database and is downed. Its Cluster:Store probably names a copy")]
+    [LoggerMessage(
+        1018,
+        LogLevel.Warning,
+        "The member at {Address} has no row in this node's database and is downed. Its Cluster:Store probably names a copy"
+    )]
     public static partial void Stranger(this ILogger log, string address);
 
-    [LoggerMessage(1019, LogLevel.Warning, "Writes to the database fail: {Reason}. Check its free disk space, and that it takes writes")]
+    [LoggerMessage(
+        1019,
+        LogLevel.Warning,
+        "Writes to the database fail: {Reason}. Check its free disk space, and that it takes writes"
+    )]
     public static partial void WritesFail(this ILogger log, string reason);
 
     [LoggerMessage(1020, LogLevel.Information, "Writes to the database succeed again")]
     public static partial void WritesSucceed(this ILogger log);
 
-    [LoggerMessage(1060, LogLevel.Warning,
-        "The journal's sequence was behind its rows, as after a move by logical replication, and was raised to {Position}. Check other sequences too")]
+    [LoggerMessage(
+        1060,
+        LogLevel.Warning,
+        "The journal's sequence was behind its rows, as after a move by logical replication, and was raised to {Position}. Check other sequences too"
+    )]
     public static partial void SequenceRaised(this ILogger log, long position);
 
-    [LoggerMessage(1061, LogLevel.Warning, "This node's findings cannot be stored, so actorcluster check lacks them: {Reason}")]
+    [LoggerMessage(
+        1061,
+        LogLevel.Warning,
+        "This node's findings cannot be stored, so actorcluster check lacks them: {Reason}"
+    )]
     public static partial void FindingsNotStored(this ILogger log, string reason);
 
     [LoggerMessage(1062, LogLevel.Warning, "The callback of WithStorePassword failed: {Reason}")]
     public static partial void PasswordCallbackFailed(this ILogger log, string reason);
 
-    [LoggerMessage(1021, LogLevel.Warning, "The database may have lost commits, as after a fail-over. Rooms and clients read it again")]
+    [LoggerMessage(
+        1021,
+        LogLevel.Warning,
+        "The database may have lost commits, as after a fail-over. Rooms and clients read it again"
+    )]
     public static partial void WentBack(this ILogger log);
 
     [LoggerMessage(1022, LogLevel.Warning, "{Warning}")]
@@ -81,6 +108,10 @@ internal static partial class NodeLog
     [LoggerMessage(1023, LogLevel.Information, "Retention has removed {Events} events from {Rooms} rooms")]
     public static partial void Expired(this ILogger log, long events, int rooms);
 
-    [LoggerMessage(1024, LogLevel.Information, "The database does not list this node as a member, but Akka.Cluster does. The node registers again")]
+    [LoggerMessage(
+        1024,
+        LogLevel.Information,
+        "The database does not list this node as a member, but Akka.Cluster does. The node registers again"
+    )]
     public static partial void RegistersAgain(this ILogger log);
 }

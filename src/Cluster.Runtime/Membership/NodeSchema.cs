@@ -18,23 +18,25 @@ internal static class NodeSchema
     public static readonly Migration First = new("nodes", 1, store => Statements(store));
 
     public static ImmutableArray<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table("ac_cluster")}(
-            one INTEGER PRIMARY KEY CHECK (one = 1), schema_version INTEGER NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, secret_mark TEXT NOT NULL, next_place BIGINT NOT NULL)
-        """,
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table("ac_life")}(
-            id BIGINT PRIMARY KEY, name TEXT NOT NULL, address TEXT NOT NULL, uid INTEGER NOT NULL, url TEXT NOT NULL, description TEXT NOT NULL, roles TEXT NOT NULL, zone TEXT NOT NULL,
-            capacity DOUBLE PRECISION NOT NULL, cluster TEXT NOT NULL, pulse BIGINT NOT NULL, state TEXT NOT NULL, place BIGINT NOT NULL, why TEXT NOT NULL)
-        """,
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table("ac_controller")}(
-            name TEXT PRIMARY KEY, node TEXT NOT NULL, life BIGINT NOT NULL, token BIGINT NOT NULL, renewal BIGINT NOT NULL, wanted TEXT NOT NULL, timeline TEXT NOT NULL)
-        """,
-        $"CREATE TABLE IF NOT EXISTS {store.Table("ac_drain")}(life BIGINT PRIMARY KEY, empty_by BIGINT NOT NULL)", // Milliseconds since 1970.
-        $"CREATE TABLE IF NOT EXISTS {store.Table("ac_controller_host")}(name TEXT NOT NULL, life BIGINT NOT NULL, PRIMARY KEY(name, life))",
-        $"INSERT INTO {store.Table("ac_cluster")} VALUES(1, {Version}, '', '', '', 1) ON CONFLICT DO NOTHING",
-        .. SettingTable.Statements(store), EventTable.Statement(store), HomeTable.Statement(store),
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table("ac_cluster")}(
+                    one INTEGER PRIMARY KEY CHECK (one = 1), schema_version INTEGER NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, secret_mark TEXT NOT NULL, next_place BIGINT NOT NULL)
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table("ac_life")}(
+                    id BIGINT PRIMARY KEY, name TEXT NOT NULL, address TEXT NOT NULL, uid INTEGER NOT NULL, url TEXT NOT NULL, description TEXT NOT NULL, roles TEXT NOT NULL, zone TEXT NOT NULL,
+                    capacity DOUBLE PRECISION NOT NULL, cluster TEXT NOT NULL, pulse BIGINT NOT NULL, state TEXT NOT NULL, place BIGINT NOT NULL, why TEXT NOT NULL)
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table("ac_controller")}(
+                    name TEXT PRIMARY KEY, node TEXT NOT NULL, life BIGINT NOT NULL, token BIGINT NOT NULL, renewal BIGINT NOT NULL, wanted TEXT NOT NULL, timeline TEXT NOT NULL)
+                """,
+            $"CREATE TABLE IF NOT EXISTS {store.Table("ac_drain")}(life BIGINT PRIMARY KEY, empty_by BIGINT NOT NULL)", // Milliseconds since 1970.
+            $"CREATE TABLE IF NOT EXISTS {store.Table("ac_controller_host")}(name TEXT NOT NULL, life BIGINT NOT NULL, PRIMARY KEY(name, life))",
+            $"INSERT INTO {store.Table("ac_cluster")} VALUES(1, {Version}, '', '', '', 1) ON CONFLICT DO NOTHING",
+            .. SettingTable.Statements(store),
+            EventTable.Statement(store),
+            HomeTable.Statement(store),
+        ];
 }

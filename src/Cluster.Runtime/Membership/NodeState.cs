@@ -64,19 +64,39 @@ internal sealed class NodeState : INodeView
     public StoreOrigin? Origin { get; set; }
 
     /// <summary>Null until the node begins to join.</summary>
-    public MembershipAgent? Membership { get => _membership; set => _membership = value; }
+    public MembershipAgent? Membership
+    {
+        get => _membership;
+        set => _membership = value;
+    }
 
     /// <summary>How this incarnation ended by itself; null while it has not.</summary>
-    public NodeEnd? End { get => _end; set => _end = value; }
+    public NodeEnd? End
+    {
+        get => _end;
+        set => _end = value;
+    }
 
     /// <summary>What the start waits for; null for nothing.</summary>
-    public string? WaitsFor { get => _waitsFor ?? _membership?.WaitsFor; set => _waitsFor = value; }
+    public string? WaitsFor
+    {
+        get => _waitsFor ?? _membership?.WaitsFor;
+        set => _waitsFor = value;
+    }
 
     /// <summary>The readiness probe has passed.</summary>
-    public bool IsReady { get => _isReady; set => _isReady = value; }
+    public bool IsReady
+    {
+        get => _isReady;
+        set => _isReady = value;
+    }
 
     /// <summary>The node was told to stop, or its incarnation has ended.</summary>
-    public bool IsStopping { get => _isStopping; set => _isStopping = value; }
+    public bool IsStopping
+    {
+        get => _isStopping;
+        set => _isStopping = value;
+    }
 
     public MembershipSnapshot Snapshot => _membership?.Snapshot ?? MembershipSnapshot.Empty;
 
@@ -87,25 +107,30 @@ internal sealed class NodeState : INodeView
 
     public string? StoreFault => _membership?.StoreFault;
 
-    public string? NotStarted => System is null
-        ? "The node has not started: it starts with the host, not with Build(). Make this call in a hosted service that is added after AddAkka."
-        : null;
+    public string? NotStarted =>
+        System is null
+            ? "The node has not started: it starts with the host, not with Build(). Make this call in a hosted service that is added after AddAkka."
+            : null;
 
     public ImmutableArray<ChatNode> Nodes
     {
         get
         {
-            if (System is null || _membership is null) return [];
+            if (System is null || _membership is null)
+                return [];
             var rows = Participants.ToList();
             return
             [
-                .. from member in Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up).Order(Member.AgeOrdering)
-                   let row = rows.Find(incarnation => incarnation.Is(member.UniqueAddress))
-                   where row is not null
-                   select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description)
-                   {
-                       ListenUrl = row.Mode == NodeMode.BackEnd ? "" : row.ListenUrl(),
-                   },
+                .. from member in Cluster
+                    .Get(System)
+                    .State.Members.Where(m => m.Status == MemberStatus.Up)
+                    .Order(Member.AgeOrdering)
+                let row = rows.Find(incarnation => incarnation.Is(member.UniqueAddress))
+                where row is not null
+                select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description)
+                {
+                    ListenUrl = row.Mode == NodeMode.BackEnd ? "" : row.ListenUrl(),
+                },
             ];
         }
     }
@@ -116,10 +141,13 @@ internal sealed class NodeState : INodeView
     public bool IsParticipant(Incarnation incarnation) => OwnsCluster || incarnation.Has(Participant);
 
     /// <inheritdoc cref="IsParticipant(Incarnation)" />
-    public bool IsParticipant(Member member) => OwnsCluster || Participants.Any(incarnation => incarnation.Is(member.UniqueAddress));
+    public bool IsParticipant(Member member) =>
+        OwnsCluster || Participants.Any(incarnation => incarnation.Is(member.UniqueAddress));
 
     public string? MemberWithout(string capability) =>
-        Participants.FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))?.Name;
+        Participants
+            .FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))
+            ?.Name;
 
     /// <summary>The address of an incarnation's actor system; null if it is no member any more, or not known yet.</summary>
     public string? AddressOf(long incarnationId) =>

@@ -63,7 +63,11 @@ internal sealed record NodeTimes
             UnresponsiveAfter = options.HeartbeatPause + TimeSpan.FromSeconds(2),
         };
         return isPostgres
-            ? times with { CrashCheckAfter = times.LocksRetakenWithin, SuspectCheckAfter = TimeSpan.FromSeconds(2) }
+            ? times with
+            {
+                CrashCheckAfter = times.LocksRetakenWithin,
+                SuspectCheckAfter = TimeSpan.FromSeconds(2),
+            }
             : times;
     }
 }

@@ -17,14 +17,20 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> listens)
     public bool Lasts(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
         var waited = now - (_beganAt ??= now);
-        if (waited >= Longest) return false;
+        if (waited >= Longest)
+            return false;
 
         // A second row with the same address belongs to a node that has moved with the database.
-        var silent = snapshot.Members
-            .Where(member => !monitor.HasHeartbeat(member)
-                && snapshot.Incarnations.Count(row => row.Address == member.Address && row.State != IncarnationState.Down) == 1)
+        var silent = snapshot
+            .Members.Where(member =>
+                !monitor.HasHeartbeat(member)
+                && snapshot.Incarnations.Count(row =>
+                    row.Address == member.Address && row.State != IncarnationState.Down
+                ) == 1
+            )
             .ToList();
-        foreach (var member in silent.Where(member => !_probes.ContainsKey(member.Id))) _probes[member.Id] = listens(member.Address);
+        foreach (var member in silent.Where(member => !_probes.ContainsKey(member.Id)))
+            _probes[member.Id] = listens(member.Address);
         return waited < Shortest
             || silent.Exists(member => _probes[member.Id] is not { IsCompletedSuccessfully: true, Result: false });
     }

@@ -7,8 +7,16 @@ namespace ActorCluster.Membership;
 /// <summary>Carries out what <see cref="JoinStep"/> decides, until this node is a member.</summary>
 /// <remarks>Not thread-safe, except for <see cref="WaitsFor"/>.</remarks>
 internal sealed class OwnClusterJoiner(
-    ActorSystem system, Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings,
-    IReadOnlyList<string> secretFingerprints, RuntimeOptions options, Task warmUp, OriginalClusterWait? original) : IJoiner
+    ActorSystem system,
+    Cluster cluster,
+    MembershipTable table,
+    Incarnation self,
+    SharedSettings settings,
+    IReadOnlyList<string> secretFingerprints,
+    RuntimeOptions options,
+    Task warmUp,
+    OriginalClusterWait? original
+) : IJoiner
 {
     /// <summary>If a member has not admitted this node by then, the request is sent again.</summary>
     private static readonly TimeSpan AdmittedWithin = TimeSpan.FromSeconds(2);
@@ -29,7 +37,9 @@ internal sealed class OwnClusterJoiner(
 
     // A node with another secret would get no answer, and is meant to form a separate cluster.
     public bool SuspendsDowning(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now) =>
-        original is not null && secretFingerprints.Contains(snapshot.SecretFingerprint) && original.Lasts(snapshot, monitor, now);
+        original is not null
+        && secretFingerprints.Contains(snapshot.SecretFingerprint)
+        && original.Lasts(snapshot, monitor, now);
 
     public async Task<JoinOutcome> NextAsync(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
@@ -52,15 +62,22 @@ internal sealed class OwnClusterJoiner(
             cluster.Join(cluster.SelfAddress);
             return new JoinOutcome();
         }
-        if (snapshot.Members.Where(member => !monitor.HasHeartbeat(member)).ToList().FindAll(_copyCheck.IsUnknownTo) is [var other, ..])
+        if (
+            snapshot.Members.Where(member => !monitor.HasHeartbeat(member)).ToList().FindAll(_copyCheck.IsUnknownTo)
+            is [var other, ..]
+        )
         {
             // Read after the answer: a fail-over of the database may have lost this node's row for everybody.
-            if ((await table.ReadAsync().ConfigureAwait(false)).Find(self.Id) is null) return new JoinOutcome();
-            return new JoinOutcome(End: new NodeEnd(
-                ExitCodes.StoreMismatch,
-                $"This node's database is a copy: {other.Name} runs at {other.Address} on another one. Give Cluster:Store the cluster's database. " +
-                "To run a separate cluster on the copy, give it another Cluster:Secret.",
-                Restarts: false));
+            if ((await table.ReadAsync().ConfigureAwait(false)).Find(self.Id) is null)
+                return new JoinOutcome();
+            return new JoinOutcome(
+                End: new NodeEnd(
+                    ExitCodes.StoreMismatch,
+                    $"This node's database is a copy: {other.Name} runs at {other.Address} on another one. Give Cluster:Store the cluster's database. "
+                        + "To run a separate cluster on the copy, give it another Cluster:Secret.",
+                    Restarts: false
+                )
+            );
         }
 
         if (snapshot.Live.Refusal(snapshot.Members.Any()) is { } rejection)
@@ -72,13 +89,16 @@ internal sealed class OwnClusterJoiner(
             case JoinStep.Reject(var why):
                 return new JoinOutcome(End: new NodeEnd(ExitCodes.Refused, why, Restarts: false));
             case JoinStep.Bootstrap:
-                await table.BootstrapAsync(
-                    Guid.NewGuid().ToString("n"), settings.ToString(), secretFingerprints[0]).ConfigureAwait(false);
+                await table
+                    .BootstrapAsync(Guid.NewGuid().ToString("n"), settings.ToString(), secretFingerprints[0])
+                    .ConfigureAwait(false);
                 return new JoinOutcome(); // The next read shows which node bootstraps.
             case JoinStep.Join(var member):
                 // Coordinators wait for a node as soon as it is a member, so its regions must start at once.
-                if (!warmUp.IsCompleted) return new JoinOutcome();
-                if (member.Id == _asked && now - _askedAt < AdmittedWithin) return new JoinOutcome();
+                if (!warmUp.IsCompleted)
+                    return new JoinOutcome();
+                if (member.Id == _asked && now - _askedAt < AdmittedWithin)
+                    return new JoinOutcome();
                 _joins = snapshot.Cluster;
                 _asked = member.Id;
                 _askedAt = now;
@@ -92,7 +112,8 @@ internal sealed class OwnClusterJoiner(
                     _waitsSince = now;
                     _isLogged = false;
                 }
-                if (_isLogged || now - _waitsSince < WorthLoggingAfter) return new JoinOutcome();
+                if (_isLogged || now - _waitsSince < WorthLoggingAfter)
+                    return new JoinOutcome();
                 _isLogged = true;
                 return new JoinOutcome(WaitReason: reason);
             case var unknown:

@@ -25,22 +25,27 @@ internal sealed class PeerMonitor
     /// <param name="now">Elapsed time.</param>
     public void Observe(MembershipSnapshot snapshot, Func<Incarnation, bool> isReachable, TimeSpan now)
     {
-        if (now - _last > GapMax) _observed.Clear();
+        if (now - _last > GapMax)
+            _observed.Clear();
         _last = now;
-        foreach (var gone in _observed.Keys.Except(snapshot.Incarnations.Select(row => row.Id)).ToList()) _observed.Remove(gone);
+        foreach (var gone in _observed.Keys.Except(snapshot.Incarnations.Select(row => row.Id)).ToList())
+            _observed.Remove(gone);
         foreach (var incarnation in snapshot.Incarnations)
         {
             if (!_observed.TryGetValue(incarnation.Id, out var seen))
                 seen = new Observation(incarnation.Heartbeat, incarnation.State, now, now, null);
             var reachable = isReachable(incarnation);
-            if (reachable && seen.UnreachableAt is not null) _recoveredAt = now;
+            if (reachable && seen.UnreachableAt is not null)
+                _recoveredAt = now;
             _observed[incarnation.Id] = new Observation(
-                incarnation.Heartbeat, incarnation.State,
+                incarnation.Heartbeat,
+                incarnation.State,
                 incarnation.Heartbeat == seen.Heartbeat ? seen.HeartbeatAt : now,
                 incarnation.State == seen.State ? seen.StateAt : now,
                 reachable ? null : seen.UnreachableAt ?? now,
                 !reachable && seen.IsExpected,
-                seen.HasHeartbeat || incarnation.Heartbeat != seen.Heartbeat);
+                seen.HasHeartbeat || incarnation.Heartbeat != seen.Heartbeat
+            );
         }
     }
 
@@ -51,14 +56,17 @@ internal sealed class PeerMonitor
     /// </summary>
     public void Expect(long incarnationId)
     {
-        if (_observed.TryGetValue(incarnationId, out var seen) && seen is { UnreachableAt: not null, IsExpected: false })
+        if (
+            _observed.TryGetValue(incarnationId, out var seen) && seen is { UnreachableAt: not null, IsExpected: false }
+        )
             _observed[incarnationId] = seen with { UnreachableAt = _last, IsExpected = true };
     }
 
     /// <summary>
     /// Whether its heartbeat has changed while this node watched, which proves that it writes to this database.
     /// </summary>
-    public bool HasHeartbeat(Incarnation incarnation) => _observed.TryGetValue(incarnation.Id, out var seen) && seen.HasHeartbeat;
+    public bool HasHeartbeat(Incarnation incarnation) =>
+        _observed.TryGetValue(incarnation.Id, out var seen) && seen.HasHeartbeat;
 
     /// <summary>The time since its heartbeat last changed.</summary>
     public TimeSpan SilentFor(Incarnation incarnation) =>
@@ -72,6 +80,13 @@ internal sealed class PeerMonitor
     public TimeSpan? UnreachableFor(Incarnation incarnation) =>
         _observed.TryGetValue(incarnation.Id, out var seen) && seen.UnreachableAt is { } since ? _last - since : null;
 
-    private readonly record struct Observation(long Heartbeat, IncarnationState State, TimeSpan HeartbeatAt,
-        TimeSpan StateAt, TimeSpan? UnreachableAt, bool IsExpected = false, bool HasHeartbeat = false);
+    private readonly record struct Observation(
+        long Heartbeat,
+        IncarnationState State,
+        TimeSpan HeartbeatAt,
+        TimeSpan StateAt,
+        TimeSpan? UnreachableAt,
+        bool IsExpected = false,
+        bool HasHeartbeat = false
+    );
 }

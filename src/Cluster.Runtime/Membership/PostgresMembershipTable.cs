@@ -15,10 +15,12 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
 
     public static async Task<bool> IsLockedAsync(StoreSession db, long incarnationId, bool inAnyDatabase = true)
     {
-        const string Held = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 "
+        const string Held =
+            "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 "
             + "AND (CAST(classid AS bigint) << 32 | CAST(objid AS bigint)) = @life";
         const string Here = " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
-        return await db.CountAsync(inAnyDatabase ? Held : Held + Here, ("life", incarnationId)).ConfigureAwait(false) > 0;
+        return await db.CountAsync(inAnyDatabase ? Held : Held + Here, ("life", incarnationId)).ConfigureAwait(false)
+            > 0;
     }
 
     protected override void Opened()
@@ -40,19 +42,24 @@ internal sealed class PostgresMembershipTable(StoreAddress store, NodeTimes time
     /// tries again.
     /// </remarks>
     protected override async Task TakeLockAsync(StoreSession db) =>
-        _holdsLock = await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
+        _holdsLock =
+            await db.AskAsync("SELECT pg_try_advisory_lock(@id)", ("id", Self!.Id)).ConfigureAwait(false) is true;
 
     protected override void ReleaseLock() => _holdsLock = false; // Closing the connection has released it.
 
     protected override async Task WriteHeartbeatAsync(StoreSession db)
     {
-        if (!_holdsLock) await TakeLockAsync(db).ConfigureAwait(false);
-        if (!_knowsTimeline) Timeline = await Store.Engine.TimelineAsync(db).ConfigureAwait(false);
+        if (!_holdsLock)
+            await TakeLockAsync(db).ConfigureAwait(false);
+        if (!_knowsTimeline)
+            Timeline = await Store.Engine.TimelineAsync(db).ConfigureAwait(false);
         _knowsTimeline = true; // It cannot change while a session to a primary lasts.
-        await db.RunAsync($"UPDATE {Incarnations} SET pulse = pulse + 1 WHERE id = @id", ("id", Self!.Id)).ConfigureAwait(false);
+        await db.RunAsync($"UPDATE {Incarnations} SET pulse = pulse + 1 WHERE id = @id", ("id", Self!.Id))
+            .ConfigureAwait(false);
     }
 
-    protected override bool MayProveCrashes(StoreSession db) => Stopwatch.GetElapsedTime(_openedAt) >= times.LocksRetakenWithin;
+    protected override bool MayProveCrashes(StoreSession db) =>
+        Stopwatch.GetElapsedTime(_openedAt) >= times.LocksRetakenWithin;
 
     protected override async Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation) =>
         await db.AskAsync("SELECT pg_try_advisory_xact_lock(@id)", ("id", incarnation.Id)).ConfigureAwait(false) is true

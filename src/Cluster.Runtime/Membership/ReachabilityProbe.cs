@@ -41,16 +41,23 @@ internal sealed class ReachabilityProbe(ActorSystem system)
         {
             _missed.Remove(incarnation.Id);
         }
-        else if (!_missed.TryAdd(incarnation.Id, (Stopwatch.GetTimestamp(), 0)) && _missed[incarnation.Id] is var (since, dialled)
-            && Stopwatch.GetElapsedTime(since) > ReconnectsAfter * (1 << dialled))
+        else if (
+            !_missed.TryAdd(incarnation.Id, (Stopwatch.GetTimestamp(), 0))
+            && _missed[incarnation.Id] is var (since, dialled)
+            && Stopwatch.GetElapsedTime(since) > ReconnectsAfter * (1 << dialled)
+        )
         {
             _missed[incarnation.Id] = (Stopwatch.GetTimestamp(), Math.Min(dialled + 1, DoubledMax));
             // Without a UID, this only closes the connection.
-            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider)
-                .Quarantine(Address.Parse(incarnation.Address), uid: null);
+            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider).Quarantine(
+                Address.Parse(incarnation.Address),
+                uid: null
+            );
         }
-        if (!_asked.TryGetValue(incarnation.Id, out var asked)
-            || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > AnswerValidFor / 3)))
+        if (
+            !_asked.TryGetValue(incarnation.Id, out var asked)
+            || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > AnswerValidFor / 3))
+        )
             _asked[incarnation.Id] = (AskAsync(incarnation), Stopwatch.GetTimestamp());
         return has;
     }
@@ -59,7 +66,10 @@ internal sealed class ReachabilityProbe(ActorSystem system)
     {
         try
         {
-            await system.ActorSelection($"{incarnation.Address}/system/cluster").ResolveOne(AnswersWithin).ConfigureAwait(false);
+            await system
+                .ActorSelection($"{incarnation.Address}/system/cluster")
+                .ResolveOne(AnswersWithin)
+                .ConfigureAwait(false);
             _answered[incarnation.Id] = Stopwatch.GetTimestamp();
         }
         catch (Exception cause) when (cause is ActorNotFoundException or TaskCanceledException or AskTimeoutException)

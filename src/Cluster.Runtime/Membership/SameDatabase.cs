@@ -20,9 +20,12 @@ internal static class SameDatabase
     public static async Task<Address?> FindMemberOnOtherDatabaseAsync(ActorSystem system, Incarnation self)
     {
         var cluster = Cluster.Get(system);
-        var others = cluster.State.Members.Except(cluster.State.Unreachable)
-            .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress).ToList();
-        var lacksRow = await Task.WhenAll(others.Select(member => LacksRowAsync(system, member.Address, self))).ConfigureAwait(false);
+        var others = cluster
+            .State.Members.Except(cluster.State.Unreachable)
+            .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress)
+            .ToList();
+        var lacksRow = await Task.WhenAll(others.Select(member => LacksRowAsync(system, member.Address, self)))
+            .ConfigureAwait(false);
         return others.Where((_, i) => lacksRow[i]).FirstOrDefault()?.Address;
     }
 
@@ -31,9 +34,12 @@ internal static class SameDatabase
         try
         {
             // A member without ActorCluster answers this by itself, and logs no dead letter.
-            var found = await system.ActorSelection($"{member}/user/{ActorName}")
-                .Ask<ActorIdentity>(new Identify(null), AnswerWithin).ConfigureAwait(false);
-            return found.Subject is { } responder && await responder.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
+            var found = await system
+                .ActorSelection($"{member}/user/{ActorName}")
+                .Ask<ActorIdentity>(new Identify(null), AnswerWithin)
+                .ConfigureAwait(false);
+            return found.Subject is { } responder
+                && await responder.Ask<int>(self.Id, AnswerWithin).ConfigureAwait(false) == 0;
         }
         catch (AskTimeoutException)
         {
@@ -46,7 +52,8 @@ internal static class SameDatabase
     {
         protected override void OnReceive(object message)
         {
-            if (message is long id) _ = AnswerAsync(id, Sender);
+            if (message is long id)
+                _ = AnswerAsync(id, Sender);
         }
 
         private async Task AnswerAsync(long id, IActorRef asker)

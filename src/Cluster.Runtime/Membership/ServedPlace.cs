@@ -12,10 +12,14 @@ internal sealed record ServedPlace(string Identity, bool IsCertain)
         if (store.IsPostgres || !await Migrations.ExistsAsync(db, store, StoreOrigin.Table).ConfigureAwait(false))
             return new(await store.Engine.IdentityAsync(db, store).ConfigureAwait(false), IsCertain: true);
         var (here, before) = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
-        if (before is null || before == here) return new(here, IsCertain: before is not null);
+        if (before is null || before == here)
+            return new(here, IsCertain: before is not null);
 
         // The locks lie beside the file, and a copy of them is not locked.
-        var members = await db.ReadAsync(row => row.GetInt64(0), "SELECT id FROM ac_life WHERE state = 'In'").ConfigureAwait(false);
-        return members.Exists(id => SqliteMembershipTable.IsLocked(store, id)) ? new(before, IsCertain: true) : new(here, IsCertain: false);
+        var members = await db.ReadAsync(row => row.GetInt64(0), "SELECT id FROM ac_life WHERE state = 'In'")
+            .ConfigureAwait(false);
+        return members.Exists(id => SqliteMembershipTable.IsLocked(store, id))
+            ? new(before, IsCertain: true)
+            : new(here, IsCertain: false);
     }
 }

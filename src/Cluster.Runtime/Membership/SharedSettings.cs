@@ -18,7 +18,10 @@ internal sealed record SharedSettings(ImmutableSortedDictionary<string, string> 
     {
         foreach (var pair in cluster.Split(';', StringSplitOptions.RemoveEmptyEntries))
         {
-            var (key, value) = (pair[..pair.IndexOf('=', StringComparison.Ordinal)], pair[(pair.IndexOf('=', StringComparison.Ordinal) + 1)..]);
+            var (key, value) = (
+                pair[..pair.IndexOf('=', StringComparison.Ordinal)],
+                pair[(pair.IndexOf('=', StringComparison.Ordinal) + 1)..]
+            );
             if (Values.TryGetValue(key, out var own) && own != value)
                 return $"{key} is {own} on this node and {value} in the cluster, where all nodes must have the same. Give this node {value}.";
         }

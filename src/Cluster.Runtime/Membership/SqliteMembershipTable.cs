@@ -33,7 +33,9 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
 
     /// <summary>Whether any node is running. It works even if the database is damaged or missing.</summary>
     public static bool IsAnyLocked(StoreAddress store) =>
-        FolderOf(store) is var folder && Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*.lock").Any(IsLocked);
+        FolderOf(store) is var folder
+        && Directory.Exists(folder)
+        && Directory.EnumerateFiles(folder, "*.lock").Any(IsLocked);
 
     public static string LockOf(StoreAddress store, long incarnationId) =>
         Path.Combine(FolderOf(store), incarnationId.ToString("x16", CultureInfo.InvariantCulture) + ".lock");
@@ -49,18 +51,28 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
 
     protected override Task TakeLockAsync(StoreSession db)
     {
-        if (_lock is not null) return Task.CompletedTask;
+        if (_lock is not null)
+            return Task.CompletedTask;
         Directory.CreateDirectory(_folder);
         _lock = Take(Self!.Id, FileMode.OpenOrCreate);
-        try { Take(Self.Id, FileMode.Open).Dispose(); }
-        catch (IOException) { return Task.CompletedTask; }
-        throw new ClusterStartException($"{_folder} is on a file system that keeps no locks, which nodes need to detect crashes. Put the file of Cluster:Store:Sqlite on a local disk.");
+        try
+        {
+            Take(Self.Id, FileMode.Open).Dispose();
+        }
+        catch (IOException)
+        {
+            return Task.CompletedTask;
+        }
+        throw new ClusterStartException(
+            $"{_folder} is on a file system that keeps no locks, which nodes need to detect crashes. Put the file of Cluster:Store:Sqlite on a local disk."
+        );
     }
 
     protected override void ReleaseLock()
     {
         _writers.Dispose();
-        if (_lock is null) return;
+        if (_lock is null)
+            return;
         new LeftoverFiles(this, Self!.Id, _lock).Dispose();
         _lock = null;
     }
@@ -81,7 +93,9 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
             using var file = File.OpenHandle(HeartbeatFileOf(incarnationId), share: WithAll);
             Span<byte> bytes = stackalloc byte[sizeof(long)];
             // A short read means that it is being written, so its owner is running.
-            return RandomAccess.Read(file, bytes, 0) == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : -1;
+            return RandomAccess.Read(file, bytes, 0) == sizeof(long)
+                ? BinaryPrimitives.ReadInt64LittleEndian(bytes)
+                : -1;
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -94,9 +108,15 @@ internal sealed class SqliteMembershipTable(StoreAddress store) : MembershipTabl
     protected override Task<IDisposable?> ProveCrashAsync(StoreSession db, Incarnation incarnation)
     {
         FileStream? taken = null;
-        try { taken = Take(incarnation.Id, FileMode.Open); }
+        try
+        {
+            taken = Take(incarnation.Id, FileMode.Open);
+        }
         catch (FileNotFoundException) { } // It has left gracefully.
-        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException) { return Task.FromResult<IDisposable?>(null); }
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
+        {
+            return Task.FromResult<IDisposable?>(null);
+        }
         return Task.FromResult<IDisposable?>(new LeftoverFiles(this, incarnation.Id, taken));
     }
 

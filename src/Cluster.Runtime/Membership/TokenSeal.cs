@@ -19,9 +19,7 @@ internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string pur
     private volatile byte[][] _keys = [];
 
     public TokenSeal(ImmutableArray<string> secrets, string purpose)
-        : this(() => secrets, purpose)
-    {
-    }
+        : this(() => secrets, purpose) { }
 
     private byte[][] Keys => _keys.Length > 0 ? _keys : _keys = [.. secrets().Select(KeyOf)];
 
@@ -37,15 +35,28 @@ internal sealed class TokenSeal(Func<ImmutableArray<string>> secrets, string pur
     public byte[]? Open(string token)
     {
         byte[] bytes;
-        try { bytes = Base64Url.DecodeFromChars(token); }
-        catch (FormatException) { return null; }
-        if (bytes.Length < SignatureBytes) return null;
+        try
+        {
+            bytes = Base64Url.DecodeFromChars(token);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+        if (bytes.Length < SignatureBytes)
+            return null;
         var payload = bytes[..^SignatureBytes];
-        var isSigned = Keys.Any(
-            key => CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, payload), bytes.AsSpan(^SignatureBytes..)));
+        var isSigned = Keys.Any(key =>
+            CryptographicOperations.FixedTimeEquals(HMACSHA256.HashData(key, payload), bytes.AsSpan(^SignatureBytes..))
+        );
         return isSigned ? payload : null;
     }
 
     private byte[] KeyOf(string secret) =>
-        HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), SignatureBytes, info: Encoding.ASCII.GetBytes(purpose));
+        HKDF.DeriveKey(
+            HashAlgorithmName.SHA256,
+            Encoding.UTF8.GetBytes(secret),
+            SignatureBytes,
+            info: Encoding.ASCII.GetBytes(purpose)
+        );
 }

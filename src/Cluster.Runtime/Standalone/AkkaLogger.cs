@@ -13,11 +13,20 @@ internal sealed class AkkaLogger(ILoggingAdapter log) : ILogger
 
     public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Information;
 
-    public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    )
     {
         var line = StandaloneOptions.Spelled(formatter(state, exception));
-        if (logLevel >= LogLevel.Error) log.Error(exception, "{0}", line);
-        else if (logLevel == LogLevel.Warning) log.Warning("{0}", line);
-        else log.Info("{0}", line);
+        if (logLevel >= LogLevel.Error)
+            log.Error(exception, "{0}", line);
+        else if (logLevel == LogLevel.Warning)
+            log.Warning("{0}", line);
+        else
+            log.Info("{0}", line);
     }
 }

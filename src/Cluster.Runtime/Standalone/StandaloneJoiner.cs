@@ -8,7 +8,12 @@ namespace ActorCluster.Standalone;
 /// Records in the membership table that a node has joined by its own means, unless another cluster uses the table.
 /// </summary>
 internal sealed class StandaloneJoiner(
-    Cluster cluster, MembershipTable table, Incarnation self, SharedSettings settings, NodeTimes times) : IJoiner
+    Cluster cluster,
+    MembershipTable table,
+    Incarnation self,
+    SharedSettings settings,
+    NodeTimes times
+) : IJoiner
 {
     private TimeSpan? _missesSince;
 
@@ -16,7 +21,8 @@ internal sealed class StandaloneJoiner(
 
     public async Task<JoinOutcome> NextAsync(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
     {
-        if (cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.WeaklyUp)) return default;
+        if (cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.WeaklyUp))
+            return default;
         if (snapshot.Find(self.Id) is { State: IncarnationState.Starting })
         {
             if (!snapshot.Members.Any())
@@ -30,9 +36,13 @@ internal sealed class StandaloneJoiner(
                 _missesSince ??= now;
                 return now - _missesSince < times.SilentAfter + times.UnresponsiveAfter
                     ? default
-                    : Ends(ExitCodes.Down, $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster");
+                    : Ends(
+                        ExitCodes.Down,
+                        $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster"
+                    );
             }
-            if (settings.DifferenceTo(snapshot.Settings) is { } difference) return Ends(ExitCodes.Refused, difference);
+            if (settings.DifferenceTo(snapshot.Settings) is { } difference)
+                return Ends(ExitCodes.Refused, difference);
         }
         return new JoinOutcome(IsMember: await table.EnterAsync(snapshot.Cluster, "").ConfigureAwait(false));
     }

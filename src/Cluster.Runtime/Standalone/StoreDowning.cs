@@ -28,7 +28,8 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
 
     protected override void PreStart()
     {
-        Action<Address> suspect = address => _membership?.Suspect(address), quarantinedBy = by => _membership?.QuarantinedBy(by);
+        Action<Address> suspect = address => _membership?.Suspect(address),
+            quarantinedBy = by => _membership?.QuarantinedBy(by);
         Context.ActorOf(Props.Create(() => new ConnectionFailureListener(suspect, quarantinedBy)), "crash-evidence");
         _ = Task.Run(() => SuperviseAsync(RunAsync));
         _ = Task.Run(() => SuperviseAsync(GuardAsync));
@@ -62,10 +63,19 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         {
             var reasons = new DistinctReasons();
             var identity = new DatabaseIdentity(store);
-            await StorePreparation.RunAsync(store, [NodeSchema.First], reason =>
-            {
-                if (reasons.IsNew(reason)) _log.Waits(reason);
-            }, [identity], _stop.Token).ConfigureAwait(false);
+            await StorePreparation
+                .RunAsync(
+                    store,
+                    [NodeSchema.First],
+                    reason =>
+                    {
+                        if (reasons.IsNew(reason))
+                            _log.Waits(reason);
+                    },
+                    [identity],
+                    _stop.Token
+                )
+                .ConfigureAwait(false);
             using var witnesses = new Witnesses(options.Downing.WitnessList, _log);
             var setup = NodeSetup.Of(_system);
             var table = MembershipTable.At(store, _times);
@@ -73,10 +83,23 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
                 ?? Incarnation.Of(cluster, $"{cluster.SelfAddress.Host}:{cluster.SelfAddress.Port}");
             var joiner = new StandaloneJoiner(cluster, table, self, rules.Shared(options.Downing), _times);
             await using var membership = _membership = new MembershipAgent(
-                _system, table, self, joiner, rules with { WitnessesSeen = witnesses.SeenWithin }, _times, _log);
+                _system,
+                table,
+                self,
+                joiner,
+                rules with
+                {
+                    WitnessesSeen = witnesses.SeenWithin,
+                },
+                _times,
+                _log
+            );
             membership.Start();
             setup?.OfDowningProvider.SetResult((membership, identity.Value));
-            if (await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false) == membership.Ended)
+            if (
+                await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false)
+                == membership.Ended
+            )
                 Stop();
         }
         catch (ClusterStartException rejection)
@@ -94,20 +117,33 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     /// <summary>Runs beside the agent's loop, which may hang in a call to the database.</summary>
     private async Task GuardAsync()
     {
-        for (var started = Stopwatch.GetTimestamp(); !_stop.IsCancellationRequested; await Task.Delay(Tick).ConfigureAwait(false))
+        for (
+            var started = Stopwatch.GetTimestamp();
+            !_stop.IsCancellationRequested;
+            await Task.Delay(Tick).ConfigureAwait(false)
+        )
         {
-            var unreachable = cluster.State.Members
-                .Where(m => m.Status is not (MemberStatus.Down or MemberStatus.Exiting)
-                    && !cluster.FailureDetector.IsAvailable(m.Address))
-                .Select(m => m.UniqueAddress).ToList();
+            var unreachable = cluster
+                .State.Members.Where(m =>
+                    m.Status is not (MemberStatus.Down or MemberStatus.Exiting)
+                    && !cluster.FailureDetector.IsAvailable(m.Address)
+                )
+                .Select(m => m.UniqueAddress)
+                .ToList();
             // Nothing fences the actors of a plain system, and the unreachable nodes may still reach the database.
-            if (unreachable.Count > 0 && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter)
+            if (
+                unreachable.Count > 0
+                && Stopwatch.GetElapsedTime(_membership?.ReadAt ?? started) >= _times.UnresponsiveAfter
+            )
             {
-                _log.Ends($"it can reach neither the database nor {unreachable[0].Address}, so others may continue without it");
+                _log.Ends(
+                    $"it can reach neither the database nor {unreachable[0].Address}, so others may continue without it"
+                );
                 Stop();
                 return;
             }
-            if (_membership is not { Joined.IsCompleted: true, Ended.IsCompleted: false } membership) continue;
+            if (_membership is not { Joined.IsCompleted: true, Ended.IsCompleted: false } membership)
+                continue;
             DownUnregistered(unreachable.FindAll(m => !membership.Snapshot.Incarnations.Any(row => row.Is(m))));
             WarnOfSettings([.. membership.Snapshot.Members.UnionBy([membership.Self], row => row.Id)]);
         }
@@ -116,9 +152,13 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     /// <summary>A plain system runs no diagnostics.</summary>
     private void WarnOfSettings(List<Incarnation> members)
     {
-        foreach (var danger in SettingsChecks.OfDowning(options.Downing, rules.Resolver, members)
-            .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count)))
-            if (danger is not null && _logged.Add(danger)) _log.Found(LogLevel.Warning, danger);
+        foreach (
+            var danger in SettingsChecks
+                .OfDowning(options.Downing, rules.Resolver, members)
+                .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count))
+        )
+            if (danger is not null && _logged.Add(danger))
+                _log.Found(LogLevel.Warning, danger);
     }
 
     /// <summary>
@@ -127,16 +167,20 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
     /// </summary>
     private void DownUnregistered(List<UniqueAddress> unreachable)
     {
-        foreach (var back in _unregistered.Keys.Except(unreachable).ToList()) _unregistered.Remove(back);
+        foreach (var back in _unregistered.Keys.Except(unreachable).ToList())
+            _unregistered.Remove(back);
         foreach (var member in unreachable)
-            if (!_unregistered.TryAdd(member, Stopwatch.GetTimestamp())
-                && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter)
+            if (
+                !_unregistered.TryAdd(member, Stopwatch.GetTimestamp())
+                && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter
+            )
                 cluster.Down(member.Address);
     }
 
     private void Stop()
     {
-        if (cluster.IsTerminated) return;
+        if (cluster.IsTerminated)
+            return;
         cluster.Down(cluster.SelfAddress);
         if (cluster.Settings.RunCoordinatedShutdownWhenDown)
             _ = CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClusterDowningReason.Instance);

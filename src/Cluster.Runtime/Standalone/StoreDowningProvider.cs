@@ -21,7 +21,9 @@ public sealed class StoreDowningProvider : IDowningProvider
         var config = system.Settings.Config;
         var options = StandaloneOptions.Of(config, NodeSetup.Of(system)?.Node.Options.Store);
         var rules = DowningRules.Of(
-            options.Downing, config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null);
+            options.Downing,
+            config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null
+        );
         DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", MarginFor(config, options));
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
     }
@@ -45,11 +47,15 @@ public sealed class StoreDowningProvider : IDowningProvider
     private static TimeSpan MarginFor(Config config, StandaloneOptions options)
     {
         var detector = config.GetConfig("akka.cluster.failure-detector");
-        var missesLinks = detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
+        var missesLinks =
+            detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
         var missesStore = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0).UnresponsiveAfter;
         return (missesLinks > missesStore ? missesLinks : missesStore) - TimeSpan.FromSeconds(1);
     }
 
-    private static ISplitBrainResolver Make(string name) => Type.GetType(name)?.GetConstructor([])?.Invoke(null) as ISplitBrainResolver
-        ?? throw new ConfigurationException($"actorcluster.resolver-class is '{name}'; give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} whose constructor takes nothing.");
+    private static ISplitBrainResolver Make(string name) =>
+        Type.GetType(name)?.GetConstructor([])?.Invoke(null) as ISplitBrainResolver
+        ?? throw new ConfigurationException(
+            $"actorcluster.resolver-class is '{name}'; give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} whose constructor takes nothing."
+        );
 }

@@ -18,6 +18,7 @@ internal static class FileLockCodes
 
     /// <summary>Whether the <c>HResult</c> of an <see cref="IOException"/> from opening a file means that it is locked.</summary>
     public static bool IsHeldByAnother(int code, OSPlatform system) =>
-        system == OSPlatform.Windows ? code is SharingViolation or LockViolation
-        : code == (system == OSPlatform.Linux ? WouldBlockOnLinux : WouldBlockOnBsd);
+        system == OSPlatform.Windows
+            ? code is SharingViolation or LockViolation
+            : code == (system == OSPlatform.Linux ? WouldBlockOnLinux : WouldBlockOnBsd);
 }

@@ -15,21 +15,29 @@ internal sealed class KnownStore(string data, StoreAddress store)
 
     /// <summary>Statements that give a store an id for as long as it lives, whatever becomes of its cluster.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)",
-        $"INSERT INTO {store.Table("ac_store")} VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
-    ];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)",
+            $"INSERT INTO {store.Table("ac_store")} VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
+        ];
 
     /// <summary>Looks whether this is the store of the last start.</summary>
     /// <exception cref="ClusterStartException">It is another one, or the folder cannot be used.</exception>
     public void Check(string id)
     {
-        if (Read() is not { } known || known.StartsWith(id, StringComparison.Ordinal)) return;
-        var (now, before) = (StoreLocation.Describe(store), known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]);
-        var fault = now == before
-            ? $"{now} is not the database that this node has used before: that one was deleted or replaced. Restore it, or correct Cluster:Store"
-            : $"{now} is not the database that this node has used before ({before}). Correct Cluster:Store";
-        throw new ClusterStartException(ExitCodes.StoreMismatch, $"{fault}; if the database was changed or recreated on purpose, delete {_path}.");
+        if (Read() is not { } known || known.StartsWith(id, StringComparison.Ordinal))
+            return;
+        var (now, before) = (
+            StoreLocation.Describe(store),
+            known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]
+        );
+        var fault =
+            now == before
+                ? $"{now} is not the database that this node has used before: that one was deleted or replaced. Restore it, or correct Cluster:Store"
+                : $"{now} is not the database that this node has used before ({before}). Correct Cluster:Store";
+        throw new ClusterStartException(
+            ExitCodes.StoreMismatch,
+            $"{fault}; if the database was changed or recreated on purpose, delete {_path}."
+        );
     }
 
     /// <summary>Keeps it for the next start. A full disk costs the check, not the service.</summary>
@@ -37,7 +45,8 @@ internal sealed class KnownStore(string data, StoreAddress store)
     public void Note(string id)
     {
         var line = $"{id} {StoreLocation.Describe(store)}";
-        if (Read() == line) return;
+        if (Read() == line)
+            return;
         var own = $"{_path}.{Environment.ProcessId}"; // Another node of this folder may write at the same time.
         try
         {
@@ -47,12 +56,14 @@ internal sealed class KnownStore(string data, StoreAddress store)
         }
         catch (IOException full) when (full.HResult is DiskFull or DiskFullOnWindows)
         {
-            if (File.Exists(own)) File.Delete(own);
+            if (File.Exists(own))
+                File.Delete(own);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
             // Windows replaces no file that another node is reading. That is no failure if a node has written the same.
-            if (Read() != line) throw Unusable(cause);
+            if (Read() != line)
+                throw Unusable(cause);
             File.Delete(own);
         }
     }
@@ -70,5 +81,8 @@ internal sealed class KnownStore(string data, StoreAddress store)
     }
 
     private ClusterStartException Unusable(Exception cause) =>
-        new($"Cluster:Data is '{data}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. Give this process write access to the folder, or name another one.", cause);
+        new(
+            $"Cluster:Data is '{data}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. Give this process write access to the folder, or name another one.",
+            cause
+        );
 }

@@ -14,11 +14,15 @@ internal static partial class Migrations
         var table = store.Table(Table);
         var isRecorded = await ExistsAsync(db, store, Table).ConfigureAwait(false);
         var applied = isRecorded
-            ? await db.ReadAsync(row => (row.GetString(0), row.GetInt32(1)), $"SELECT feature, number FROM {table}").ConfigureAwait(false)
+            ? await db.ReadAsync(row => (row.GetString(0), row.GetInt32(1)), $"SELECT feature, number FROM {table}")
+                .ConfigureAwait(false)
             : [];
         var missing = migrations.Where(migration => !applied.Contains((migration.Feature, migration.Number))).ToList();
-        if (missing.Count == 0) return;
-        await store.Engine.MigrateAsync(db, store, () => ApplyMissingAsync(db, store, missing, isRecorded)).ConfigureAwait(false);
+        if (missing.Count == 0)
+            return;
+        await store
+            .Engine.MigrateAsync(db, store, () => ApplyMissingAsync(db, store, missing, isRecorded))
+            .ConfigureAwait(false);
     }
 
     /// <summary>Whether a table or an index of this name is there.</summary>
@@ -26,21 +30,36 @@ internal static partial class Migrations
         await db.CountAsync(store.Sql.CountNamed, ("name", store.Table(name))).ConfigureAwait(false) > 0;
 
     public static async Task<HashSet<string>> TablesAsync(StoreSession db, StoreAddress store) =>
-        [.. await db.ReadAsync(row => row.GetString(0), store.Sql.TableNames, ("schema", store.Schema)).ConfigureAwait(false)];
+        [
+            .. await db.ReadAsync(row => row.GetString(0), store.Sql.TableNames, ("schema", store.Schema))
+                .ConfigureAwait(false),
+        ];
 
-    private static async Task ApplyMissingAsync(StoreSession db, StoreAddress store, List<Migration> missing, bool isRecorded)
+    private static async Task ApplyMissingAsync(
+        StoreSession db,
+        StoreAddress store,
+        List<Migration> missing,
+        bool isRecorded
+    )
     {
         var table = store.Table(Table);
         if (!isRecorded)
         {
-            await db.RunAsync($"CREATE TABLE {table}(feature TEXT NOT NULL, number INTEGER NOT NULL, applied_at BIGINT NOT NULL, PRIMARY KEY(feature, number))")
+            await db.RunAsync(
+                    $"CREATE TABLE {table}(feature TEXT NOT NULL, number INTEGER NOT NULL, applied_at BIGINT NOT NULL, PRIMARY KEY(feature, number))"
+                )
                 .ConfigureAwait(false);
         }
 
         foreach (var migration in missing)
         {
-            foreach (var statement in migration.Statements(store)) await RunAsync(db, store, statement).ConfigureAwait(false);
-            await db.RunAsync($"INSERT INTO {table} VALUES(@feature, @number, {store.Sql.NowMs})", ("feature", migration.Feature), ("number", migration.Number))
+            foreach (var statement in migration.Statements(store))
+                await RunAsync(db, store, statement).ConfigureAwait(false);
+            await db.RunAsync(
+                    $"INSERT INTO {table} VALUES(@feature, @number, {store.Sql.NowMs})",
+                    ("feature", migration.Feature),
+                    ("number", migration.Number)
+                )
                 .ConfigureAwait(false);
         }
     }
@@ -48,7 +67,11 @@ internal static partial class Migrations
     private static async Task RunAsync(StoreSession db, StoreAddress store, string statement)
     {
         // PostgreSQL locks the table and demands its ownership before it looks whether the index is there.
-        if (NewIndex().Match(statement) is { Success: true } index && await ExistsAsync(db, store, index.Groups[1].Value).ConfigureAwait(false)) return;
+        if (
+            NewIndex().Match(statement) is { Success: true } index
+            && await ExistsAsync(db, store, index.Groups[1].Value).ConfigureAwait(false)
+        )
+            return;
         await db.RunAsync(statement).ConfigureAwait(false);
     }
 

@@ -12,7 +12,8 @@ internal sealed class PostgresConnections : IDisposable
     /// <summary>Tells one run of a server from all others, and so changes with each failover, switchover and move.</summary>
     public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
 
-    private const string WritableServer = $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ThisServer} END";
+    private const string WritableServer =
+        $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ThisServer} END";
 
     /// <summary>Each abandoned statement may keep a backend of the server, as while it waits for a synchronous standby.</summary>
     private const int AbandonedMax = 32;
@@ -27,7 +28,9 @@ internal sealed class PostgresConnections : IDisposable
         _schema = schema;
         Login = new PostgresLogin(connectionString);
         _sources = new PostgresSources(connectionString, Login, InitializePooled);
-        _hosts = new(() => new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe)));
+        _hosts = new(() =>
+            new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe))
+        );
     }
 
     public PostgresLogin Login { get; }
@@ -69,7 +72,9 @@ internal sealed class PostgresConnections : IDisposable
 
     /// <summary>A closed connection of the pool, for Akka's journal. A node has found its host before the journal starts.</summary>
     public NpgsqlConnection FromPool() =>
-        _sources.Of((Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult()).Host, SessionKind.Pooled).CreateConnection();
+        _sources
+            .Of((Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult()).Host, SessionKind.Pooled)
+            .CreateConnection();
 
     /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
     public void Dispose() => _sources.Dispose();
@@ -88,7 +93,8 @@ internal sealed class PostgresConnections : IDisposable
             throw;
         }
 
-        PostgresSession Session(CancellationToken left) => new(connection, null, kind.StatementSeconds) { Left = left, Abandoned = Count };
+        PostgresSession Session(CancellationToken left) =>
+            new(connection, null, kind.StatementSeconds) { Left = left, Abandoned = Count };
     }
 
     private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
@@ -101,10 +107,17 @@ internal sealed class PostgresConnections : IDisposable
                 using var command = new NpgsqlCommand(first, connection);
                 AdmitPooled(command.ExecuteScalar());
             },
-            async connection => AdmitPooled(await new PostgresSession(connection, null, seconds).AskAsync(first).ConfigureAwait(false)));
+            async connection =>
+                AdmitPooled(await new PostgresSession(connection, null, seconds).AskAsync(first).ConfigureAwait(false))
+        );
 
         void AdmitPooled(object? server) =>
-            Admit(Hosts.Current is { } current && current.Host == host ? current : throw new NpgsqlException(PostgresSession.TakenOver), server);
+            Admit(
+                Hosts.Current is { } current && current.Host == host
+                    ? current
+                    : throw new NpgsqlException(PostgresSession.TakenOver),
+                server
+            );
     }
 
     private string FirstStatement(SessionKind kind) => $"{WritableServer}; {kind.SetupOf(_schema)}";
@@ -113,10 +126,13 @@ internal sealed class PostgresConnections : IDisposable
     /// <exception cref="NpgsqlException">The server takes no writes.</exception>
     private CancellationToken Admit(PostgresHosts.Choice host, object? answer)
     {
-        if (AcceptsStandby && !Hosts.AreSeveral) return host.Left;
-        if (answer is not long server) throw new NpgsqlException(PostgresHosts.ReadOnly);
+        if (AcceptsStandby && !Hosts.AreSeveral)
+            return host.Left;
+        if (answer is not long server)
+            throw new NpgsqlException(PostgresHosts.ReadOnly);
         var (left, hasChanged) = host.Reached(server);
-        if (hasChanged) _sources.Of(host.Host, SessionKind.Pooled).Clear();
+        if (hasChanged)
+            _sources.Of(host.Host, SessionKind.Pooled).Clear();
         return left;
     }
 

@@ -28,13 +28,15 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string CountNamed => "SELECT count(to_regclass(@name))";
 
-    public override string UniqueKeyColumns => """
-        SELECT t.relname, CAST(i.indexrelid AS text), a.attname FROM pg_index i JOIN pg_class t ON t.oid = i.indrelid JOIN pg_namespace s ON s.oid = t.relnamespace
-        JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = ANY((CAST(i.indkey AS smallint[]))[0:i.indnkeyatts - 1])
-        WHERE s.nspname = @schema AND i.indisunique AND i.indisvalid AND i.indpred IS NULL AND i.indexprs IS NULL
-        """;
+    public override string UniqueKeyColumns =>
+        """
+            SELECT t.relname, CAST(i.indexrelid AS text), a.attname FROM pg_index i JOIN pg_class t ON t.oid = i.indrelid JOIN pg_namespace s ON s.oid = t.relnamespace
+            JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = ANY((CAST(i.indkey AS smallint[]))[0:i.indnkeyatts - 1])
+            WHERE s.nspname = @schema AND i.indisunique AND i.indisvalid AND i.indpred IS NULL AND i.indexprs IS NULL
+            """;
 
-    public override string Table(string schema, string name) => $"\"{schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}";
+    public override string Table(string schema, string name) =>
+        $"\"{schema.Replace("\"", "\"\"", StringComparison.Ordinal)}\".{name}";
 
     public override string RandomBelow(long bound) => $"floor(random() * {bound})";
 
@@ -42,7 +44,8 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string HasBytes(string column, string parameter) => $"position(@{parameter} IN {column}) > 0";
 
-    public override string AmongUnlocked(string column, string query) => $"{column} = ANY(ARRAY({query} FOR UPDATE SKIP LOCKED))";
+    public override string AmongUnlocked(string column, string query) =>
+        $"{column} = ANY(ARRAY({query} FOR UPDATE SKIP LOCKED))";
 
     public override string Among(string column, string parameter) => $"{column} = ANY(@{parameter})";
 
@@ -52,28 +55,29 @@ internal sealed class PostgresDialect : SqlDialect
 
     public override string KeyRows =>
         """
-        (SELECT place - 1 AS slot, id, number1, number2
-        FROM unnest(@ids, @numbers1, @numbers2) WITH ORDINALITY keys(id, number1, number2, place))
-        """;
+            (SELECT place - 1 AS slot, id, number1, number2
+            FROM unnest(@ids, @numbers1, @numbers2) WITH ORDINALITY keys(id, number1, number2, place))
+            """;
 
     public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
-    [
-        ("ids", keys.Select(key => key.Id).ToArray()),
-        ("numbers1", keys.Select(key => key.Number1).ToArray()),
-        ("numbers2", keys.Select(key => key.Number2).ToArray()),
-    ];
+        [
+            ("ids", keys.Select(key => key.Id).ToArray()),
+            ("numbers1", keys.Select(key => key.Number1).ToArray()),
+            ("numbers2", keys.Select(key => key.Number2).ToArray()),
+        ];
 
     public override string LookUp(string table, string alias, string condition) =>
         $"CROSS JOIN LATERAL (SELECT * FROM {table} {alias} WHERE {condition} OFFSET 0) {alias}";
 
     public override string JsonElements(string parameter) => $"json_array_elements(CAST(@{parameter} AS json))";
 
-    public override IReadOnlyList<string> ReplicateWithoutKey(string table) => [$"ALTER TABLE {table} REPLICA IDENTITY FULL"];
+    public override IReadOnlyList<string> ReplicateWithoutKey(string table) =>
+        [$"ALTER TABLE {table} REPLICA IDENTITY FULL"];
 
     public override IReadOnlyList<StoreStatement> RunAloneOn(string table) =>
-    [
-        new("SELECT pg_advisory_xact_lock(hashtext(@table))", ("table", table)),
-        // Every write takes this lock, so it does not wait for maintenance. It excludes nodes of 0.2.0, which lock the whole table.
-        new($"LOCK TABLE {table} IN ROW EXCLUSIVE MODE"),
-    ];
+        [
+            new("SELECT pg_advisory_xact_lock(hashtext(@table))", ("table", table)),
+            // Every write takes this lock, so it does not wait for maintenance. It excludes nodes of 0.2.0, which lock the whole table.
+            new($"LOCK TABLE {table} IN ROW EXCLUSIVE MODE"),
+        ];
 }

@@ -33,7 +33,11 @@ internal sealed class PostgresEngine : StoreEngine
 
     public override int ReadersMax(int? connectionsMax) => connectionsMax ?? int.MaxValue;
 
-    public override async Task<T> ReadAsync<T>(StoreAddress store, StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    public override async Task<T> ReadAsync<T>(
+        StoreAddress store,
+        StoreStatement statement,
+        Func<DbDataReader, Task<T>> read
+    )
     {
         var (pool, left) = await store.Postgres.PoolAsync().ConfigureAwait(false);
         try
@@ -51,7 +55,8 @@ internal sealed class PostgresEngine : StoreEngine
 
     public override async Task<string> IdentityAsync(StoreSession db, StoreAddress store)
     {
-        var mayAsk = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')").ConfigureAwait(false);
+        var mayAsk = await db.AskAsync("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')")
+            .ConfigureAwait(false);
         var server = mayAsk is true
             ? await db.AskAsync("SELECT CAST(system_identifier AS text) FROM pg_control_system()").ConfigureAwait(false)
             : "";
@@ -63,12 +68,20 @@ internal sealed class PostgresEngine : StoreEngine
     {
         try
         {
-            return (string)(await db.AskAsync("SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)").ConfigureAwait(false))!;
+            return (string)
+                (
+                    await db.AskAsync("SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)")
+                        .ConfigureAwait(false)
+                )!;
         }
-        catch (PostgresException rejection) when (rejection.SqlState
-            is PostgresErrorCodes.InsufficientPrivilege or PostgresErrorCodes.UndefinedFunction
-            or PostgresErrorCodes.FeatureNotSupported or PostgresErrorCodes.ObjectNotInPrerequisiteState
-            or PostgresErrorCodes.InternalError)
+        catch (PostgresException rejection)
+            when (rejection.SqlState
+                    is PostgresErrorCodes.InsufficientPrivilege
+                        or PostgresErrorCodes.UndefinedFunction
+                        or PostgresErrorCodes.FeatureNotSupported
+                        or PostgresErrorCodes.ObjectNotInPrerequisiteState
+                        or PostgresErrorCodes.InternalError
+            )
         {
             return "";
         }

@@ -18,12 +18,16 @@ internal static partial class PostgresHostName
         var parts = (IsSocketFile(host) ? SocketFile() : WithPort()).Match(host);
         var name = parts.Groups["name"].Value;
         var hasPort = parts.Success && (IsSocket(name) || !IsBareIPv6(name));
-        return hasPort ? (Unbracketed(name), int.Parse(parts.Groups["port"].Value, CultureInfo.InvariantCulture)) : (Unbracketed(host), null);
+        return hasPort
+            ? (Unbracketed(name), int.Parse(parts.Groups["port"].Value, CultureInfo.InvariantCulture))
+            : (Unbracketed(host), null);
     }
 
-    public static string Join(string name, string port) => !IsSocket(name) && IsBareIPv6(name) ? $"[{name}]:{port}" : $"{name}:{port}";
+    public static string Join(string name, string port) =>
+        !IsSocket(name) && IsBareIPv6(name) ? $"[{name}]:{port}" : $"{name}:{port}";
 
-    private static bool IsBareIPv6(string name) => name.Contains(':', StringComparison.Ordinal) && !name.StartsWith('[');
+    private static bool IsBareIPv6(string name) =>
+        name.Contains(':', StringComparison.Ordinal) && !name.StartsWith('[');
 
     private static string Unbracketed(string name) => name is ['[', .. var address, ']'] ? address : name;
 

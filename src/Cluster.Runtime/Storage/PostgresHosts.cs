@@ -33,8 +33,11 @@ internal sealed class PostgresHosts
         var text = new NpgsqlConnectionStringBuilder(connectionString);
         // The tool may be sent to a standby on purpose; that choice stays Npgsql's.
         var wantsPrimary = text.TargetSessionAttributes is null or "read-write" or "primary";
-        _hosts = wantsPrimary ? text.Host!.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) : [text.Host!];
-        if (_hosts is [var only]) _current = new Choice(only);
+        _hosts = wantsPrimary
+            ? text.Host!.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            : [text.Host!];
+        if (_hosts is [var only])
+            _current = new Choice(only);
     }
 
     public bool AreSeveral => _hosts.Length > 1;
@@ -46,7 +49,8 @@ internal sealed class PostgresHosts
     /// <exception cref="NpgsqlException">No host takes writes.</exception>
     public Task<Choice> FindAsync()
     {
-        lock (_lock) return _search is { IsCompleted: false } running ? running : _search = Task.Run(SearchAsync);
+        lock (_lock)
+            return _search is { IsCompleted: false } running ? running : _search = Task.Run(SearchAsync);
     }
 
     private async Task<Choice> SearchAsync()
@@ -60,16 +64,20 @@ internal sealed class PostgresHosts
         var probes = hosts.Zip(first, (host, probe) => ProbeAgainAsync(host, probe, until)).ToList();
         await foreach (var probe in Task.WhenEach(probes).ConfigureAwait(false))
         {
-            if (probe.Result is not null) continue;
+            if (probe.Result is not null)
+                continue;
             await Task.WhenAny(Task.WhenAll(first.Take(probes.IndexOf(probe))), precedence).ConfigureAwait(false);
             isOver.SetResult();
-            await Task.WhenAll(probes.Where((_, i) => first[i] is { IsCompleted: true, Result: null })).ConfigureAwait(false);
+            await Task.WhenAll(probes.Where((_, i) => first[i] is { IsCompleted: true, Result: null }))
+                .ConfigureAwait(false);
             return Choose(hosts[probes.FindIndex(p => p is { IsCompleted: true, Result: null })]);
         }
 
         var failures = probes.ConvertAll(probe => probe.Result!);
         throw failures.Find(cause => cause is PostgresException { IsTransient: false })
-            ?? new NpgsqlException(string.Join(" ", hosts.Zip(failures, (host, cause) => $"{host}: {StoreErrors.Describe(cause)}.")));
+            ?? new NpgsqlException(
+                string.Join(" ", hosts.Zip(failures, (host, cause) => $"{host}: {StoreErrors.Describe(cause)}."))
+            );
     }
 
     private Choice Choose(string host)
@@ -90,7 +98,10 @@ internal sealed class PostgresHosts
     private async Task<Exception?> ProbeAgainAsync(string host, Task<Exception?> first, Task until)
     {
         var failure = await first.ConfigureAwait(false);
-        while (failure?.Message == ReadOnly && await Task.WhenAny(until, Task.Delay(AskAgainAfter)).ConfigureAwait(false) != until)
+        while (
+            failure?.Message == ReadOnly
+            && await Task.WhenAny(until, Task.Delay(AskAgainAfter)).ConfigureAwait(false) != until
+        )
             failure = await ProbeAsync(host).ConfigureAwait(false);
         return failure;
     }
@@ -101,8 +112,13 @@ internal sealed class PostgresHosts
         try
         {
             await using var connection = await _open(host).ConfigureAwait(false);
-            await using var command = new NpgsqlCommand("SHOW transaction_read_only", connection) { CommandTimeout = SessionKind.HostProbe.StatementSeconds };
-            return await command.ExecuteScalarAsync().ConfigureAwait(false) is "off" ? null : new NpgsqlException(ReadOnly);
+            await using var command = new NpgsqlCommand("SHOW transaction_read_only", connection)
+            {
+                CommandTimeout = SessionKind.HostProbe.StatementSeconds,
+            };
+            return await command.ExecuteScalarAsync().ConfigureAwait(false) is "off"
+                ? null
+                : new NpgsqlException(ReadOnly);
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
         {
@@ -133,7 +149,8 @@ internal sealed class PostgresHosts
             lock (_left)
             {
                 var before = _server;
-                if (before?.Id == server) return (before.Value.Left.Token, false);
+                if (before?.Id == server)
+                    return (before.Value.Left.Token, false);
                 _server = (server, CancellationTokenSource.CreateLinkedTokenSource(Left));
                 _ = before?.Left.CancelAsync();
                 return (_server.Value.Left.Token, before is not null);

@@ -40,11 +40,13 @@ internal sealed class PostgresLogin(string connectionString)
     public void Refresh()
     {
         // A named pipe has no length. It was read at the start, and opening it again would block.
-        if (File is null || new FileInfo(File) is { Exists: true, Length: 0 }) return;
+        if (File is null || new FileInfo(File) is { Exists: true, Length: 0 })
+            return;
         try
         {
             var read = new Credentials(PostgresText.Parse(SecretFiles.Read("Cluster:Store:PostgresFile", File)));
-            if (read.Place == Current.Place) _current = read;
+            if (read.Place == Current.Place)
+                _current = read;
         }
         catch (Exception unread) when (unread is ClusterStartException or FormatException or RegexMatchTimeoutException)
         {
@@ -56,7 +58,8 @@ internal sealed class PostgresLogin(string connectionString)
     /// <exception cref="NpgsqlException">The callback failed.</exception>
     public async Task<string?> PasswordAsync()
     {
-        if (Callback is { } callback) return (await AnswerAsync(callback).ConfigureAwait(false)).Password;
+        if (Callback is { } callback)
+            return (await AnswerAsync(callback).ConfigureAwait(false)).Password;
         Refresh();
         return Current.Password;
     }
@@ -67,15 +70,20 @@ internal sealed class PostgresLogin(string connectionString)
         var cancel = limit.Token;
         try
         {
-            var password = await Task.Run(() => callback(cancel).AsTask(), cancel).WaitAsync(cancel).ConfigureAwait(false);
+            var password = await Task.Run(() => callback(cancel).AsTask(), cancel)
+                .WaitAsync(cancel)
+                .ConfigureAwait(false);
             _failures.Clear();
             return (password, Stopwatch.GetTimestamp());
         }
         catch (Exception cause)
         {
             if (cancel.IsCancellationRequested)
-                throw new NpgsqlException($"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s");
-            if (StoreErrors.WithCauses(cause) is var reason && _failures.IsNew(reason)) CallbackFailed(OneLine.Of(reason));
+                throw new NpgsqlException(
+                    $"The callback of WithStorePassword gave no answer within {CallbackMax.TotalSeconds} s"
+                );
+            if (StoreErrors.WithCauses(cause) is var reason && _failures.IsNew(reason))
+                CallbackFailed(OneLine.Of(reason));
             throw new NpgsqlException($"The callback of WithStorePassword failed with {cause.GetType().Name}");
         }
     }
@@ -85,8 +93,12 @@ internal sealed class PostgresLogin(string connectionString)
     {
         lock (_lock)
         {
-            var isCurrent = _answer is { IsCompleted: false }
-                || (_answer is { IsCompletedSuccessfully: true } && Stopwatch.GetElapsedTime(_answer.Result.At) < AnswerKept);
+            var isCurrent =
+                _answer is { IsCompleted: false }
+                || (
+                    _answer is { IsCompletedSuccessfully: true }
+                    && Stopwatch.GetElapsedTime(_answer.Result.At) < AnswerKept
+                );
             return isCurrent ? _answer! : _answer = AskAsync(callback);
         }
     }

@@ -39,11 +39,13 @@ internal sealed class PostgresSession(DbConnection connection, DbTransaction? tr
 
     public override async Task<T> AwaitAsync<T>(Func<Task<T>> run)
     {
-        if (!IsUsable) throw new NpgsqlException("The connection to the database has ended.");
+        if (!IsUsable)
+            throw new NpgsqlException("The connection to the database has ended.");
         var running = run();
         var limit = secondsMax > 0 ? TimeSpan.FromSeconds(secondsMax) : Timeout.InfiniteTimeSpan;
         await ((Task)running).WaitAsync(limit, Left).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (running.IsCompleted) return await running.ConfigureAwait(false);
+        if (running.IsCompleted)
+            return await running.ConfigureAwait(false);
         _abandoned = running;
         Abandoned?.Invoke(running);
         throw new TimeoutException(Left.IsCancellationRequested ? TakenOver : $"No answer within {secondsMax} s.");
@@ -51,7 +53,8 @@ internal sealed class PostgresSession(DbConnection connection, DbTransaction? tr
 
     public override ValueTask DisposeAsync()
     {
-        if (_abandoned is null) return base.DisposeAsync();
+        if (_abandoned is null)
+            return base.DisposeAsync();
         _ = CloseAfterAsync(_abandoned);
         return ValueTask.CompletedTask;
     }

@@ -9,8 +9,11 @@ namespace ActorCluster.Storage;
 /// <param name="connectionString">With all hosts.</param>
 /// <param name="login">Has the current user name and password.</param>
 /// <param name="initializePooled">Adds what each new connection of a host's pool runs.</param>
-internal sealed class PostgresSources(string connectionString, PostgresLogin login, Action<string, NpgsqlDataSourceBuilder> initializePooled)
-    : IDisposable
+internal sealed class PostgresSources(
+    string connectionString,
+    PostgresLogin login,
+    Action<string, NpgsqlDataSourceBuilder> initializePooled
+) : IDisposable
 {
     /// <summary>With the sessions that are held, five nodes stay below PostgreSQL's default of 100 connections.</summary>
     public const int PoolSize = 8;
@@ -23,7 +26,8 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
         var user = login.User;
         lock (_lock)
         {
-            if (_sources.TryGetValue((host, kind), out var known) && known.User == user) return known.Source;
+            if (_sources.TryGetValue((host, kind), out var known) && known.User == user)
+                return known.Source;
             var source = Build(host, kind, user);
             _sources[(host, kind)] = (user, source);
             known.Source?.Dispose();
@@ -40,13 +44,24 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
             return await Of(host, kind).OpenConnectionAsync().ConfigureAwait(false);
         }
         catch (NpgsqlException failed)
-            when (PostgresHostName.IsSocket(host) && failed.InnerException is SocketException { SocketErrorCode: SocketError.AddressNotAvailable })
+            when (PostgresHostName.IsSocket(host)
+                && failed.InnerException is SocketException { SocketErrorCode: SocketError.AddressNotAvailable }
+            )
         {
             throw new NpgsqlException($"{failed.Message}: there is no such socket"); // .NET says "Cannot assign requested address".
         }
-        catch (Exception unread) when (unread is CryptographicException or UnauthorizedAccessException or FileNotFoundException or DirectoryNotFoundException)
+        catch (Exception unread)
+            when (unread
+                    is CryptographicException
+                        or UnauthorizedAccessException
+                        or FileNotFoundException
+                        or DirectoryNotFoundException
+            )
         {
-            throw new NpgsqlException("A certificate, key or password file of the connection string cannot be read", unread);
+            throw new NpgsqlException(
+                "A certificate, key or password file of the connection string cannot be read",
+                unread
+            );
         }
     }
 
@@ -54,7 +69,8 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
     {
         lock (_lock)
         {
-            foreach (var (_, source) in _sources.Values) source.Dispose();
+            foreach (var (_, source) in _sources.Values)
+                source.Dispose();
             _sources.Clear();
         }
     }
@@ -63,8 +79,10 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
     private static void KeepAlive(NpgsqlConnectionStringBuilder text)
     {
         text.TcpKeepAlive = true;
-        if (text.TcpKeepAliveTime == 0) text.TcpKeepAliveTime = 15;
-        if (text.TcpKeepAliveInterval == 0) text.TcpKeepAliveInterval = 5;
+        if (text.TcpKeepAliveTime == 0)
+            text.TcpKeepAliveTime = 15;
+        if (text.TcpKeepAliveInterval == 0)
+            text.TcpKeepAliveInterval = 5;
     }
 
     private NpgsqlDataSource Build(string host, SessionKind kind, string? user)
@@ -77,14 +95,17 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
         text.Remove("Search Path"); // Set in the session instead: PgBouncer refuses it as a startup parameter.
 
         // A Unix socket rejects the options of TCP.
-        if (host.Split(',', StringSplitOptions.TrimEntries).Any(PostgresHostName.IsSocket)) text.TcpKeepAliveTime = text.TcpKeepAliveInterval = 0;
-        else if (kind.IsProbed) KeepAlive(text);
+        if (host.Split(',', StringSplitOptions.TrimEntries).Any(PostgresHostName.IsSocket))
+            text.TcpKeepAliveTime = text.TcpKeepAliveInterval = 0;
+        else if (kind.IsProbed)
+            KeepAlive(text);
 
         text.Pooling = kind == SessionKind.Pooled;
         if (text.Pooling)
         {
             text.NoResetOnClose = true; // A reset would undo the session's settings.
-            if (!text.ShouldSerialize("Maximum Pool Size")) text.MaxPoolSize = Math.Max(PoolSize, text.MinPoolSize);
+            if (!text.ShouldSerialize("Maximum Pool Size"))
+                text.MaxPoolSize = Math.Max(PoolSize, text.MinPoolSize);
             initializePooled(host, builder);
         }
         else
@@ -95,19 +116,25 @@ internal sealed class PostgresSources(string connectionString, PostgresLogin log
             text.ApplicationName = kind.Name;
         }
 
-        if (!login.HasChangingPassword) return builder.Build();
+        if (!login.HasChangingPassword)
+            return builder.Build();
         text.Password = text.Passfile = null; // Npgsql takes a provider only without these.
-        return builder.UsePasswordProvider(
-            _ => login.PasswordAsync().GetAwaiter().GetResult()!,
-            async (_, _) => (await login.PasswordAsync().ConfigureAwait(false))!).Build();
+        return builder
+            .UsePasswordProvider(
+                _ => login.PasswordAsync().GetAwaiter().GetResult()!,
+                async (_, _) => (await login.PasswordAsync().ConfigureAwait(false))!
+            )
+            .Build();
     }
 
     private static void SetHost(NpgsqlConnectionStringBuilder text, string host)
     {
-        if (host.Contains(',', StringComparison.Ordinal)) return;
+        if (host.Contains(',', StringComparison.Ordinal))
+            return;
         text.Remove("Target Session Attributes");
         // By itself a folder is taken as it is, since its name may end like a port.
-        if (host == text.Host && PostgresHostName.IsSocket(host) && !PostgresHostName.IsSocketFile(host)) return;
+        if (host == text.Host && PostgresHostName.IsSocket(host) && !PostgresHostName.IsSocketFile(host))
+            return;
         var (name, port) = PostgresHostName.Split(host);
         text.Host = name;
         text.Port = port ?? text.Port;

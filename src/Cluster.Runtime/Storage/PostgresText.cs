@@ -41,59 +41,91 @@ internal static partial class PostgresText
     {
         try
         {
-            var read = IsUrl(text) ? Of(PairsOfUrl(text)) : IsKeywords(text) ? Of(PairsOfKeywords(text)) : new NpgsqlConnectionStringBuilder(text);
-            if (string.IsNullOrEmpty(read.Host)) throw new FormatException("it names no Host");
-            if (read.RootCertificate == "system") TrustTheSystem(read);
+            var read =
+                IsUrl(text) ? Of(PairsOfUrl(text))
+                : IsKeywords(text) ? Of(PairsOfKeywords(text))
+                : new NpgsqlConnectionStringBuilder(text);
+            if (string.IsNullOrEmpty(read.Host))
+                throw new FormatException("it names no Host");
+            if (read.RootCertificate == "system")
+                TrustTheSystem(read);
             // Text that has slipped into the host would be logged.
             return Hosts(read).Any(host => host.AsSpan().ContainsAny(PostgresHostName.IsSocket(host) ? "=;?" : "=@;?"))
                 ? throw new FormatException("its Host is no host name")
                 : read;
         }
-        catch (Exception cause) when (cause is ArgumentException or InvalidCastException or OverflowException or KeyNotFoundException)
+        catch (Exception cause)
+            when (cause is ArgumentException or InvalidCastException or OverflowException or KeyNotFoundException)
         {
             var key = (cause as ArgumentException)?.ParamName;
-            throw new FormatException(key is not null && new NpgsqlConnectionStringBuilder().ContainsKey(key)
-                ? $"the value of {key} is not valid"
-                : "it has an unknown keyword, or a value with ';' that is not in quotes");
+            throw new FormatException(
+                key is not null && new NpgsqlConnectionStringBuilder().ContainsKey(key)
+                    ? $"the value of {key} is not valid"
+                    : "it has an unknown keyword, or a value with ';' that is not in quotes"
+            );
         }
     }
 
-    private static string[] Hosts(NpgsqlConnectionStringBuilder read) => (read.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
+    private static string[] Hosts(NpgsqlConnectionStringBuilder read) =>
+        (read.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
 
     /// <summary>Npgsql does so when no file is named. As in libpq, this setting asks for full verification unless a mode is given.</summary>
     private static void TrustTheSystem(NpgsqlConnectionStringBuilder read)
     {
         read.RootCertificate = null;
-        if (!read.ShouldSerialize("SSL Mode") && !Hosts(read).All(PostgresHostName.IsSocket)) read.SslMode = SslMode.VerifyFull;
+        if (!read.ShouldSerialize("SSL Mode") && !Hosts(read).All(PostgresHostName.IsSocket))
+            read.SslMode = SslMode.VerifyFull;
     }
 
     /// <summary>Npgsql's form has a semicolon after its first value.</summary>
-    private static bool IsKeywords(string text) => Keyword().Match(text) is { Success: true, Index: 0 } first
-        && s_keys.ContainsKey(first.Groups["key"].Value) && !first.Value.Contains(';', StringComparison.Ordinal)
+    private static bool IsKeywords(string text) =>
+        Keyword().Match(text) is { Success: true, Index: 0 } first
+        && s_keys.ContainsKey(first.Groups["key"].Value)
+        && !first.Value.Contains(';', StringComparison.Ordinal)
         && (first.NextMatch() is { Success: true } second ? second.Index == first.Length : first.Length == text.Length);
 
     private static IEnumerable<(string Key, string Value)> PairsOfKeywords(string text)
     {
         var matches = Keyword().Matches(text);
-        if (matches.Sum(match => match.Length) != text.Length) throw new FormatException("a value with spaces is not in single quotes");
-        return matches.Select(match => (match.Groups["key"].Value, Regex.Replace(match.Groups["value"].Value, @"\\(.)", "$1")));
+        if (matches.Sum(match => match.Length) != text.Length)
+            throw new FormatException("a value with spaces is not in single quotes");
+        return matches.Select(match =>
+            (match.Groups["key"].Value, Regex.Replace(match.Groups["value"].Value, @"\\(.)", "$1"))
+        );
     }
 
     private static IEnumerable<(string Key, string Value)> PairsOfUrl(string text)
     {
         if (Url().Match(text) is not { Success: true } url)
             throw new FormatException("it is no valid URL; encode special characters in the password, as %2F for '/'");
-        var query = url.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('=', 2))
-            .Select(pair => (Key: pair[0], Value: Uri.UnescapeDataString(pair.ElementAtOrDefault(1) ?? ""))).ToList();
+        var query = url.Groups["query"]
+            .Value.Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Select(pair => pair.Split('=', 2))
+            .Select(pair => (Key: pair[0], Value: Uri.UnescapeDataString(pair.ElementAtOrDefault(1) ?? "")))
+            .ToList();
         var (host, port) = (Part("host"), "");
         // The port stands by itself where it belongs to a socket, or to a host that a parameter names.
-        if (Port().Match(url.Groups["host"].Value) is { Success: true } one
-            && (PostgresHostName.IsSocket(host) || one.Groups["host"].Length == 0 || query.Exists(pair => pair.Key == "host")))
+        if (
+            Port().Match(url.Groups["host"].Value) is { Success: true } one
+            && (
+                PostgresHostName.IsSocket(host)
+                || one.Groups["host"].Length == 0
+                || query.Exists(pair => pair.Key == "host")
+            )
+        )
         {
             host = Uri.UnescapeDataString(one.Groups["host"].Value);
             port = one.Groups["port"].Value;
         }
-        return [("user", Part("user")), ("password", Part("password")), ("host", host), ("port", port), ("dbname", Part("dbname")), .. query];
+        return
+        [
+            ("user", Part("user")),
+            ("password", Part("password")),
+            ("host", host),
+            ("port", port),
+            ("dbname", Part("dbname")),
+            .. query,
+        ];
 
         string Part(string name) => Uri.UnescapeDataString(url.Groups[name].Value);
     }
@@ -104,25 +136,35 @@ internal static partial class PostgresText
         string[] ports = [];
         foreach (var (typed, value) in pairs.Where(pair => pair.Value.Length > 0))
         {
-            var key = s_keys.GetValueOrDefault(typed) ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
-            if (key == "Port" && value.Contains(',', StringComparison.Ordinal)) ports = value.Split(',');
-            else read[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
+            var key = s_keys.GetValueOrDefault(typed)
+                ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
+            if (key == "Port" && value.Contains(',', StringComparison.Ordinal))
+                ports = value.Split(',');
+            else
+                read[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
         }
 
-        if (ports.Length > 0) read.Host = string.Join(',', Hosts(read).Zip(ports, PostgresHostName.Join));
-        if (Hosts(read).All(PostgresHostName.IsSocket)) read.Remove("SSL Mode"); // libpq ignores it for a socket, where no server offers TLS.
-        if (string.IsNullOrEmpty(read.SearchPath) && SearchPath().Match(read.Options ?? "") is { Success: true } path) read.SearchPath = path.Groups[1].Value;
+        if (ports.Length > 0)
+            read.Host = string.Join(',', Hosts(read).Zip(ports, PostgresHostName.Join));
+        if (Hosts(read).All(PostgresHostName.IsSocket))
+            read.Remove("SSL Mode"); // libpq ignores it for a socket, where no server offers TLS.
+        if (string.IsNullOrEmpty(read.SearchPath) && SearchPath().Match(read.Options ?? "") is { Success: true } path)
+            read.SearchPath = path.Groups[1].Value;
         return read;
     }
 
     [GeneratedRegex("^postgres(ql)?://", RegexOptions.IgnoreCase)]
     private static partial Regex Scheme();
 
-    [GeneratedRegex("""
-        ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>[^/?]*) )? @ )?
-        (?<host> (?: (?: (?: \[[0-9a-f:.]+ (?: %[\w.-]+ )? \] | [\w.%-]+ ) (?: :\d+ )? | :\d+ ) (?: ,(?!/) | (?=[/?]|$) ) )* )
-        (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
-        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(
+        """
+            ^[a-z]+:// (?: (?<user>[^:/?@]*) (?: :(?<password>[^/?]*) )? @ )?
+            (?<host> (?: (?: (?: \[[0-9a-f:.]+ (?: %[\w.-]+ )? \] | [\w.%-]+ ) (?: :\d+ )? | :\d+ ) (?: ,(?!/) | (?=[/?]|$) ) )* )
+            (?: /(?<dbname>[^?@]*) )? (?: \?(?<query>.*) )? $
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace,
+        matchTimeoutMilliseconds: 1_000
+    )]
     private static partial Regex Url();
 
     [GeneratedRegex(@"(?<key>\w+)\s*=\s*(?:'(?<value>(?:\\.|[^'\\])*)'|(?<value>(?:\\.|[^\s'\\])(?:\\.|[^\s\\])*))\s*")]

@@ -30,13 +30,16 @@ internal sealed class QueuedFileLock : IDisposable
     /// <exception cref="IOException">The file can neither be made nor opened.</exception>
     public static QueuedFileLock? Open(string path)
     {
-        if (OperatingSystem.IsWindows() || FileLockCodes.OpenFlags(CurrentSystem.Platform) is not { } flags) return null;
+        if (OperatingSystem.IsWindows() || FileLockCodes.OpenFlags(CurrentSystem.Platform) is not { } flags)
+            return null;
         Prepare(path);
         // .NET takes a shared lock on each file that it opens, and fails while a writer has its turn.
         var descriptor = open(path, flags);
         return descriptor >= 0
             ? new QueuedFileLock(path, new SafeFileHandle(descriptor, ownsHandle: true))
-            : throw new IOException($"{path} cannot be opened: {Marshal.GetPInvokeErrorMessage(Marshal.GetLastPInvokeError())}.");
+            : throw new IOException(
+                $"{path} cannot be opened: {Marshal.GetPInvokeErrorMessage(Marshal.GetLastPInvokeError())}."
+            );
     }
 
     public void Enter() => Lock(Exclusive);
@@ -50,15 +53,23 @@ internal sealed class QueuedFileLock : IDisposable
     {
         try
         {
-            var create = new FileStreamOptions { Mode = FileMode.OpenOrCreate, Access = FileAccess.Write, UnixCreateMode = Usual };
-            if (!File.Exists(path)) File.Open(path, create).Dispose();
+            var create = new FileStreamOptions
+            {
+                Mode = FileMode.OpenOrCreate,
+                Access = FileAccess.Write,
+                UnixCreateMode = Usual,
+            };
+            if (!File.Exists(path))
+                File.Open(path, create).Dispose();
             // On Apple Silicon, 0.2.1 and older leave the file with an arbitrary mode.
-            else if (!File.GetUnixFileMode(path).HasFlag(Owner)) File.SetUnixFileMode(path, Usual);
+            else if (!File.GetUnixFileMode(path).HasFlag(Owner))
+                File.SetUnixFileMode(path, Usual);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
             // If it is there, another node was first and holds it, or opening it will name the cause.
-            if (!File.Exists(path)) throw new IOException($"{path} cannot be opened: {cause.Message}", cause);
+            if (!File.Exists(path))
+                throw new IOException($"{path} cannot be opened: {cause.Message}", cause);
         }
     }
 
@@ -67,7 +78,9 @@ internal sealed class QueuedFileLock : IDisposable
         while (flock(_file, operation) != 0)
         {
             if (Marshal.GetLastPInvokeError() is var error && error != Interrupted)
-                throw new IOException($"{_path} cannot be locked ({Marshal.GetPInvokeErrorMessage(error)}); put the database on a local file system.");
+                throw new IOException(
+                    $"{_path} cannot be locked ({Marshal.GetPInvokeErrorMessage(error)}); put the database on a local file system."
+                );
         }
     }
 

@@ -6,7 +6,11 @@ namespace ActorCluster.Storage;
 internal static class SqlRows
 {
     /// <summary>Adds parameters that SQL names as <c>@name</c>; null becomes NULL.</summary>
-    public static void Bind(DbParameterCollection parameters, Func<DbParameter> create, ReadOnlySpan<(string Name, object? Value)> values)
+    public static void Bind(
+        DbParameterCollection parameters,
+        Func<DbParameter> create,
+        ReadOnlySpan<(string Name, object? Value)> values
+    )
     {
         foreach (var (name, value) in values)
         {
@@ -20,7 +24,8 @@ internal static class SqlRows
     public static async Task<List<T>> MapAsync<T>(DbDataReader reader, Func<DbDataReader, T> map)
     {
         var rows = new List<T>();
-        while (await reader.ReadAsync().ConfigureAwait(false)) rows.Add(map(reader));
+        while (await reader.ReadAsync().ConfigureAwait(false))
+            rows.Add(map(reader));
         return rows;
     }
 }

@@ -30,10 +30,11 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string CountNamed => "SELECT count(*) FROM sqlite_master WHERE name = @name";
 
-    public override string UniqueKeyColumns => """
-        SELECT t.name, i.name, coalesce(c.name, '') FROM sqlite_master t, pragma_index_list(t.name) i, pragma_index_info(i.name) c WHERE t.type = 'table' AND i."unique" AND NOT i.partial
-        UNION ALL SELECT t.name, '', c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' AND c.pk > 0
-        """;
+    public override string UniqueKeyColumns =>
+        """
+            SELECT t.name, i.name, coalesce(c.name, '') FROM sqlite_master t, pragma_index_list(t.name) i, pragma_index_info(i.name) c WHERE t.type = 'table' AND i."unique" AND NOT i.partial
+            UNION ALL SELECT t.name, '', c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' AND c.pk > 0
+            """;
 
     public override string Table(string schema, string name) => name;
 
@@ -45,19 +46,28 @@ internal sealed class SqliteDialect : SqlDialect
 
     public override string AmongUnlocked(string column, string query) => $"{column} IN ({query})";
 
-    public override string Among(string column, string parameter) => $"{column} IN (SELECT value FROM json_each(@{parameter}))";
+    public override string Among(string column, string parameter) =>
+        $"{column} IN (SELECT value FROM json_each(@{parameter}))";
 
-    public override object List(IEnumerable<string> texts) => new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
+    public override object List(IEnumerable<string> texts) =>
+        new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
 
-    public override string Rows(string parameter, string column) => $"(SELECT value AS {column} FROM json_each(@{parameter}))";
+    public override string Rows(string parameter, string column) =>
+        $"(SELECT value AS {column} FROM json_each(@{parameter}))";
 
     public override string KeyRows =>
         "(SELECT key AS slot, value ->> 0 AS id, value ->> 1 AS number1, value ->> 2 AS number2 FROM json_each(@keys))";
 
     public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
-        [("keys", new JsonArray([.. keys.Select(key => new JsonArray(key.Id, key.Number1, key.Number2))]).ToJsonString())];
+        [
+            (
+                "keys",
+                new JsonArray([.. keys.Select(key => new JsonArray(key.Id, key.Number1, key.Number2))]).ToJsonString()
+            ),
+        ];
 
-    public override string LookUp(string table, string alias, string condition) => $"CROSS JOIN {table} {alias} ON {condition}";
+    public override string LookUp(string table, string alias, string condition) =>
+        $"CROSS JOIN {table} {alias} ON {condition}";
 
     public override string JsonElements(string parameter) => $"json_each(@{parameter})";
 

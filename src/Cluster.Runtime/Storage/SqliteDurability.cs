@@ -12,5 +12,8 @@ internal static class SqliteDurability
     /// </summary>
     /// <param name="connection">Open, and in no transaction.</param>
     public static void Apply(SqliteConnection connection) =>
-        SqliteException.ThrowExceptionForRC(raw.sqlite3_exec(connection.Handle, "PRAGMA fullfsync=ON"), connection.Handle);
+        SqliteException.ThrowExceptionForRC(
+            raw.sqlite3_exec(connection.Handle, "PRAGMA fullfsync=ON"),
+            connection.Handle
+        );
 }

@@ -11,7 +11,8 @@ internal sealed class SqliteEngine : StoreEngine
 
     public override bool HasOneWriter => true;
 
-    public static string PathOf(StoreAddress store) => new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
+    public static string PathOf(StoreAddress store) =>
+        new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
 
     public override string FileOf(StoreAddress store) => PathOf(store);
 
@@ -19,12 +20,17 @@ internal sealed class SqliteEngine : StoreEngine
     {
         var text = new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false, Mode = mode };
         // SQLite's own wait for a busy file comes on top of the driver's.
-        var db = new SqliteSession(new SqliteConnection(text.ConnectionString), null, Math.Max(0, kind.StatementSeconds - 1));
+        var db = new SqliteSession(
+            new SqliteConnection(text.ConnectionString),
+            null,
+            Math.Max(0, kind.StatementSeconds - 1)
+        );
         try
         {
             db.Connection.Open();
             SqliteDurability.Apply((SqliteConnection)db.Connection);
-            await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}").ConfigureAwait(false);
+            await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}")
+                .ConfigureAwait(false);
             // What users had stored must not stay in the file's free space.
             await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
             return db;
@@ -38,7 +44,11 @@ internal sealed class SqliteEngine : StoreEngine
 
     public override int ReadersMax(int? connectionsMax) => 2; // The driver blocks a thread for each.
 
-    public override Task<T> ReadAsync<T>(StoreAddress store, StoreStatement statement, Func<DbDataReader, Task<T>> read) =>
+    public override Task<T> ReadAsync<T>(
+        StoreAddress store,
+        StoreStatement statement,
+        Func<DbDataReader, Task<T>> read
+    ) =>
         Task.Run(async () =>
         {
             await using var connection = new SqliteConnection(store.ConnectionString);

@@ -24,7 +24,11 @@ internal abstract class StoreEngine
     public abstract int ReadersMax(int? connectionsMax);
 
     /// <summary>Runs a query on a pooled connection.</summary>
-    public abstract Task<T> ReadAsync<T>(StoreAddress store, StoreStatement statement, Func<DbDataReader, Task<T>> read);
+    public abstract Task<T> ReadAsync<T>(
+        StoreAddress store,
+        StoreStatement statement,
+        Func<DbDataReader, Task<T>> read
+    );
 
     /// <summary>Identifies a database. It is the same for all nodes, whichever address they reach it by.</summary>
     public abstract Task<string> IdentityAsync(StoreSession db, StoreAddress store);
@@ -41,7 +45,11 @@ internal abstract class StoreEngine
     /// <summary>Applies migrations, after creating the schema if the database needs one.</summary>
     public abstract Task MigrateAsync(StoreSession db, StoreAddress store, Func<Task> apply);
 
-    protected static async Task<T> ExecuteAsync<T>(DbCommand command, StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    protected static async Task<T> ExecuteAsync<T>(
+        DbCommand command,
+        StoreStatement statement,
+        Func<DbDataReader, Task<T>> read
+    )
     {
         await using (command)
         {

@@ -39,9 +39,13 @@ internal sealed class StoreHealth
         if (WriteFault is { } fault)
         {
             yield return new Finding(
-                Finding.WritesFail, IsFault: true, $"Messages cannot be stored: {fault}. Check the database's free disk space, and that it takes writes.");
+                Finding.WritesFail,
+                IsFault: true,
+                $"Messages cannot be stored: {fault}. Check the database's free disk space, and that it takes writes."
+            );
         }
-        if (Damage is { } damage) yield return Finding.OfDamage(damage);
+        if (Damage is { } damage)
+            yield return Finding.OfDamage(damage);
     }
 
     /// <summary>A write may have failed: the next probe finds out whether that lasts.</summary>
@@ -59,7 +63,8 @@ internal sealed class StoreHealth
     {
         lock (_lock)
         {
-            if (_commits++ == 0) _progressAt = Stopwatch.GetTimestamp();
+            if (_commits++ == 0)
+                _progressAt = Stopwatch.GetTimestamp();
         }
     }
 
@@ -72,7 +77,8 @@ internal sealed class StoreHealth
             _progressAt = Stopwatch.GetTimestamp();
         }
 
-        if (failure is null) return;
+        if (failure is null)
+            return;
         Suspect();
         Saw(failure);
     }
@@ -80,13 +86,16 @@ internal sealed class StoreHealth
     /// <summary>Notes an error of any statement.</summary>
     public void Saw(Exception cause)
     {
-        if (StoreErrors.DamageIn(cause) is { } damage) Damage ??= StoreErrors.Describe(damage);
-        lock (_lock) _lastError = (StoreErrors.WithCauses(cause), Stopwatch.GetTimestamp());
+        if (StoreErrors.DamageIn(cause) is { } damage)
+            Damage ??= StoreErrors.Describe(damage);
+        lock (_lock)
+            _lastError = (StoreErrors.WithCauses(cause), Stopwatch.GetTimestamp());
     }
 
     /// <summary>The last error of any statement; null if none has failed since that timestamp.</summary>
     public string? ErrorSince(long timestamp)
     {
-        lock (_lock) return _lastError.At >= timestamp ? _lastError.Text : null;
+        lock (_lock)
+            return _lastError.At >= timestamp ? _lastError.Text : null;
     }
 }

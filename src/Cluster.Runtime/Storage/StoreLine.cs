@@ -20,7 +20,8 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         {
             await store.Reach().ConfigureAwait(false);
             ObjectDisposedException.ThrowIf(_isClosed, this);
-            if (_session is { IsUsable: false }) await CloseAsync().ConfigureAwait(false);
+            if (_session is { IsUsable: false })
+                await CloseAsync().ConfigureAwait(false);
             return await call(_session ?? await OpenAsync().ConfigureAwait(false)).ConfigureAwait(false);
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
@@ -37,28 +38,33 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
     }
 
     /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
-    public Task<T> WriteAsync<T>(Func<StoreSession, Task<T>> call) => ReadAsync(async db =>
-    {
-        await _writers.EnterAsync().ConfigureAwait(false);
-        return await call(db).ConfigureAwait(false);
-    });
+    public Task<T> WriteAsync<T>(Func<StoreSession, Task<T>> call) =>
+        ReadAsync(async db =>
+        {
+            await _writers.EnterAsync().ConfigureAwait(false);
+            return await call(db).ConfigureAwait(false);
+        });
 
     /// <summary>All of it or nothing. On SQLite nobody else writes meanwhile.</summary>
     /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
-    public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) => WriteAsync(db => Task.Run(async () => // On a thread that SQLite's driver may block.
-    {
-        await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-        var result = await work(db).ConfigureAwait(false);
-        await transaction.CommitAsync().ConfigureAwait(false);
-        return result;
-    }));
+    public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) =>
+        WriteAsync(db =>
+            Task.Run(async () => // On a thread that SQLite's driver may block.
+            {
+                await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+                var result = await work(db).ConfigureAwait(false);
+                await transaction.CommitAsync().ConfigureAwait(false);
+                return result;
+            })
+        );
 
     /// <inheritdoc cref="TransactAsync{T}" />
-    public Task TransactAsync(Func<StoreSession, Task> work) => TransactAsync(async db =>
-    {
-        await work(db).ConfigureAwait(false);
-        return true;
-    });
+    public Task TransactAsync(Func<StoreSession, Task> work) =>
+        TransactAsync(async db =>
+        {
+            await work(db).ConfigureAwait(false);
+            return true;
+        });
 
     public async ValueTask DisposeAsync()
     {
@@ -72,13 +78,15 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
     private async Task<StoreSession> OpenAsync()
     {
         var db = _session = await store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
-        if (opened is not null) await opened(db).ConfigureAwait(false);
+        if (opened is not null)
+            await opened(db).ConfigureAwait(false);
         return db;
     }
 
     private async Task CloseAsync()
     {
-        if (_session is not null) await _session.DisposeAsync().ConfigureAwait(false);
+        if (_session is not null)
+            await _session.DisposeAsync().ConfigureAwait(false);
         _session = null;
     }
 }

@@ -9,7 +9,8 @@ namespace ActorCluster.Storage;
 internal static partial class StoreLocation
 {
     private const string DefaultSchema = "actorcluster";
-    private const string Form = "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
+    private const string Form =
+        "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
 
     public static bool IsOfPostgres(string text) => PostgresText.IsUrl(text) || OfAServer().IsMatch(text);
 
@@ -25,24 +26,27 @@ internal static partial class StoreLocation
 
         try
         {
-            return PostgresText.Parse(store.Postgres).SearchPath is { Length: > 0 } schema && !SchemaName().IsMatch(schema)
+            return
+                PostgresText.Parse(store.Postgres).SearchPath is { Length: > 0 } schema && !SchemaName().IsMatch(schema)
                 ? "Cluster:Store:Postgres: Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
                 : null;
         }
         catch (Exception unread) when (unread is FormatException or RegexMatchTimeoutException)
         {
-            return $"Cluster:Store:Postgres: the connection string cannot be read: " +
-                $"{(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
+            return $"Cluster:Store:Postgres: the connection string cannot be read: "
+                + $"{(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
         }
     }
 
     public static StoreAddress Of(StoreOptions store)
     {
-        if (store.Postgres.Length == 0) return OfFile(FileOf(store.Sqlite));
+        if (store.Postgres.Length == 0)
+            return OfFile(FileOf(store.Sqlite));
         var text = PostgresText.Parse(store.Postgres);
         var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
-        if (text.Host!.Contains(',', StringComparison.Ordinal)) text.TargetSessionAttributes ??= "read-write"; // A standby answers too, and takes no writes.
+        if (text.Host!.Contains(',', StringComparison.Ordinal))
+            text.TargetSessionAttributes ??= "read-write"; // A standby answers too, and takes no writes.
         var address = new StoreAddress(true, text.ConnectionString, schema);
         address.Postgres.Login.File = store.PostgresFile;
         return address;
@@ -55,13 +59,17 @@ internal static partial class StoreLocation
     /// The file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. A file that is called like the whole text stays
     /// in use.
     /// </summary>
-    public static string FileOf(string text) => DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
+    public static string FileOf(string text) =>
+        DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
 
     /// <summary>A full path with all symbolic links resolved, those of its folders too.</summary>
     public static string RealPathOf(string path)
     {
         var entry = new FileInfo(path);
-        if (entry.LinkTarget is not null) return RealPathOf(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName.TrimEnd(Path.DirectorySeparatorChar));
+        if (entry.LinkTarget is not null)
+            return RealPathOf(
+                entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName.TrimEnd(Path.DirectorySeparatorChar)
+            );
         return entry.DirectoryName is { } folder ? Path.Combine(RealPathOf(folder), entry.Name) : entry.FullName;
     }
 

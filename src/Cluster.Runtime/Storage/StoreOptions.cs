@@ -30,9 +30,14 @@ public sealed class StoreOptions : IRereadsSecret
     internal IEnumerable<string> Doubts()
     {
         string[] ofMemory = [":memory:", "mode=memory"];
-        if (!ofMemory.Any(word => Sqlite.Replace(" ", "", StringComparison.Ordinal).Contains(word, StringComparison.OrdinalIgnoreCase))) yield break;
-        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. The data is kept in the file " +
-            $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. Name a file; in a test, call UseTemporaryCluster().";
+        if (
+            !ofMemory.Any(word =>
+                Sqlite.Replace(" ", "", StringComparison.Ordinal).Contains(word, StringComparison.OrdinalIgnoreCase)
+            )
+        )
+            yield break;
+        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. The data is kept in the file "
+            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. Name a file; in a test, call UseTemporaryCluster().";
     }
 
     internal IEnumerable<string> Faults()
@@ -43,8 +48,8 @@ public sealed class StoreOptions : IRereadsSecret
         }
         else if (IsEmpty)
         {
-            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, " +
-                "or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
+            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, "
+                + "or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
         }
         else if (StoreLocation.Fault(this) is { } fault)
         {

@@ -10,18 +10,26 @@ internal sealed record StoreOrigin(string Here, string? Before)
     /// <summary>It was copied or moved. A disk snapshot or a standby keeps its server's identity and does not count.</summary>
     public bool HasMoved => Before is not null && Before != Here;
 
-    public string? Warning => HasMoved
-        ? "The database is a copy, or was moved: nodes last served it in another place. If the original still runs, these are two clusters, " +
-          "and both run the jobs that were queued. Stop this node unless that is intended."
-        : null;
+    public string? Warning =>
+        HasMoved
+            ? "The database is a copy, or was moved: nodes last served it in another place. If the original still runs, these are two clusters, "
+                + "and both run the jobs that were queued. Stop this node unless that is intended."
+            : null;
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
-        [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)"];
+        [
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)",
+        ];
 
-    public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) => new(
-        await store.Engine.IdentityAsync(db, store).ConfigureAwait(false),
-        await db.AskAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string);
+    public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) =>
+        new(
+            await store.Engine.IdentityAsync(db, store).ConfigureAwait(false),
+            await db.AskAsync($"SELECT place FROM {store.Table(Table)}").ConfigureAwait(false) as string
+        );
 
     public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
-        db.RunAsync($"INSERT INTO {store.Table(Table)} VALUES(1, @place) ON CONFLICT (one) DO UPDATE SET place = excluded.place", ("place", Here));
+        db.RunAsync(
+            $"INSERT INTO {store.Table(Table)} VALUES(1, @place) ON CONFLICT (one) DO UPDATE SET place = excluded.place",
+            ("place", Here)
+        );
 }

@@ -10,9 +10,11 @@ internal sealed class StorePasswordSetup(Func<CancellationToken, ValueTask<strin
     /// <summary>Returns the address, which now asks the system's callback if it has one.</summary>
     public static StoreAddress Apply(ActorSystem system, StoreAddress store)
     {
-        if (system.Settings.Setup.Get<StorePasswordSetup>() is not { HasValue: true } setup) return store;
+        if (system.Settings.Setup.Get<StorePasswordSetup>() is not { HasValue: true } setup)
+            return store;
         setup.Value.ApplyTo(store);
-        store.Postgres.Login.CallbackFailed = reason => system.Log.Warning("The callback of WithStorePassword failed: {0}", reason);
+        store.Postgres.Login.CallbackFailed = reason =>
+            system.Log.Warning("The callback of WithStorePassword failed: {0}", reason);
         return store;
     }
 

@@ -24,14 +24,19 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
 
     /// <summary>A session without time limits on a connection that the caller has opened.</summary>
     public static StoreSession On(DbConnection connection, DbTransaction? transaction = null) =>
-        connection is NpgsqlConnection ? new PostgresSession(connection, transaction) : new SqliteSession(connection, transaction);
+        connection is NpgsqlConnection
+            ? new PostgresSession(connection, transaction)
+            : new SqliteSession(connection, transaction);
 
     /// <summary>Returns how many rows were changed.</summary>
     public Task<int> RunAsync(string sql, params (string Name, object? Value)[] values) =>
         UseAsync(Command(sql, values), command => command.ExecuteNonQueryAsync());
 
-    public Task<List<T>> ReadAsync<T>(Func<DbDataReader, T> read, string sql, params (string Name, object? Value)[] values) =>
-        UseAsync(Command(sql, values), async command =>
+    public Task<List<T>> ReadAsync<T>(
+        Func<DbDataReader, T> read,
+        string sql,
+        params (string Name, object? Value)[] values
+    ) => UseAsync(Command(sql, values), async command =>
         {
             await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
             return await SqlRows.MapAsync(reader, read).ConfigureAwait(false);
@@ -50,7 +55,8 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
     {
         if (!Connection.CanCreateBatch)
         {
-            foreach (var statement in statements) await RunAsync(statement.Sql, statement.Values!).ConfigureAwait(false);
+            foreach (var statement in statements)
+                await RunAsync(statement.Sql, statement.Values!).ConfigureAwait(false);
             return;
         }
 
@@ -101,7 +107,8 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
         }
         finally
         {
-            if (!HasAbandoned) command.Dispose();
+            if (!HasAbandoned)
+                command.Dispose();
         }
     }
 }

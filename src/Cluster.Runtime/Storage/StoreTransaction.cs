@@ -13,7 +13,8 @@ internal sealed class StoreTransaction(StoreSession db) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_isOver || !db.IsUsable) return;
+        if (_isOver || !db.IsUsable)
+            return;
         _isOver = true;
         try
         {

@@ -14,25 +14,35 @@ internal sealed class WriteTurn(StoreAddress store) : IDisposable
     /// <exception cref="IOException">The store's folder is away.</exception>
     public async Task EnterAsync()
     {
-        if (!store.Engine.HasOneWriter || !_late.IsCompleted) return;
+        if (!store.Engine.HasOneWriter || !_late.IsCompleted)
+            return;
         var turnstile = _turnstile ??= WriteTurnstile.Of(store);
         // Not on the pool, which whoever has the turn needs to end it.
-        var entered = Task.Factory.StartNew(turnstile.Enter, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        var entered = Task.Factory.StartNew(
+            turnstile.Enter,
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
         _isIn = await Task.WhenAny(entered, Task.Delay(Patience)).ConfigureAwait(false) == entered;
-        if (_isIn) await entered.ConfigureAwait(false);
-        else _late = GiveBackAsync(turnstile, entered);
+        if (_isIn)
+            await entered.ConfigureAwait(false);
+        else
+            _late = GiveBackAsync(turnstile, entered);
     }
 
     /// <summary>Gives it back, if it was there.</summary>
     public void Leave()
     {
-        if (_isIn) _turnstile!.Leave();
+        if (_isIn)
+            _turnstile!.Leave();
         _isIn = false;
     }
 
     public void Dispose()
     {
-        if (_late.IsCompleted) _turnstile?.Dispose(); // Else the process ends with it.
+        if (_late.IsCompleted)
+            _turnstile?.Dispose(); // Else the process ends with it.
     }
 
     private static async Task GiveBackAsync(WriteTurnstile turnstile, Task entered)

@@ -20,7 +20,8 @@ internal sealed class WriteTurnstile : IDisposable
     public WriteTurnstile(string path, bool polls = false)
     {
         _path = path;
-        if (!polls) _queued = QueuedFileLock.Open(path);
+        if (!polls)
+            _queued = QueuedFileLock.Open(path);
     }
 
     /// <summary>That of a store in a file.</summary>
@@ -39,8 +40,20 @@ internal sealed class WriteTurnstile : IDisposable
         }
         while (_held is null)
         {
-            try { _held = new FileStream(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0); }
-            catch (IOException cause) when (FileLockCodes.IsHeldByAnother(cause.HResult, CurrentSystem.Platform)) { Thread.Sleep(1); }
+            try
+            {
+                _held = new FileStream(
+                    _path,
+                    FileMode.OpenOrCreate,
+                    FileAccess.ReadWrite,
+                    FileShare.None,
+                    bufferSize: 0
+                );
+            }
+            catch (IOException cause) when (FileLockCodes.IsHeldByAnother(cause.HResult, CurrentSystem.Platform))
+            {
+                Thread.Sleep(1);
+            }
         }
     }
 

@@ -32,8 +32,10 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
         using var db = store.Open();
         var (condition, values) = Matching(text);
         var found = db.Read(
-            Row, $"{Select} WHERE a.name > @after AND {(text.Length == 0 ? "TRUE" : condition)} ORDER BY a.name LIMIT {PageSize + 1}",
-            [("after", after), .. values]);
+            Row,
+            $"{Select} WHERE a.name > @after AND {(text.Length == 0 ? "TRUE" : condition)} ORDER BY a.name LIMIT {PageSize + 1}",
+            [("after", after), .. values]
+        );
         return new([.. found.Take(PageSize)], found.Count > PageSize ? found[PageSize - 1].Name : null);
     }
 
@@ -43,7 +45,8 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
         var position = store.Address.Sql.Position;
         return (
             $"((@part <> '' AND {position}(a.skeleton, @part) > 0) OR {position}(p.folded, @folded) > 0)",
-            [("part", Skeleton.Of(text)), ("folded", TextFold.Of(text))]);
+            [("part", Skeleton.Of(text)), ("folded", TextFold.Of(text))]
+        );
     }
 
     public void SetDisplayName(string name, string displayName)
@@ -55,7 +58,10 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
             INSERT INTO sample_profile VALUES(@name, @shown, @folded, 0)
             ON CONFLICT (name) DO UPDATE SET display_name = excluded.display_name, folded = excluded.folded
             """,
-            ("name", name), ("shown", displayName), ("folded", TextFold.Of(displayName)));
+            ("name", name),
+            ("shown", displayName),
+            ("folded", TextFold.Of(displayName))
+        );
         db.Run(NameLooks.Set(store.Address, name, displayName));
         db.Commit();
     }
@@ -67,29 +73,37 @@ internal sealed class AccountBook(SampleStore store, TimeProvider time)
         var namesake = db.Read(
             row => row.GetString(0),
             $"SELECT coalesce(({NameLooks.Namesakes(store.Address)} LIMIT 1), a.name) FROM sample_account a WHERE a.name = @name",
-            ("name", name));
+            ("name", name)
+        );
         return [.. namesake.Union([name])];
     }
 
-    public void SetLocked(string name, bool isLocked) => EndingSessions(
-        name, $"INSERT INTO sample_profile VALUES(@name, '', '', {(isLocked ? 1 : 0)}) ON CONFLICT (name) DO UPDATE SET is_locked = excluded.is_locked");
+    public void SetLocked(string name, bool isLocked) =>
+        EndingSessions(
+            name,
+            $"INSERT INTO sample_profile VALUES(@name, '', '', {(isLocked ? 1 : 0)}) ON CONFLICT (name) DO UPDATE SET is_locked = excluded.is_locked"
+        );
 
     /// <summary>The sessions end, because a cookie keeps the roles that it was issued with.</summary>
-    public void SetAdmin(string name, bool isAdmin) => EndingSessions(name, $"UPDATE sample_account SET is_admin = {(isAdmin ? 1 : 0)} WHERE name = @name");
+    public void SetAdmin(string name, bool isAdmin) =>
+        EndingSessions(name, $"UPDATE sample_account SET is_admin = {(isAdmin ? 1 : 0)} WHERE name = @name");
 
-    public void Delete(string name) => EndingSessions(
-        name,
-        "DELETE FROM sample_account WHERE name = @name",
-        "DELETE FROM sample_profile WHERE name = @name",
-        "DELETE FROM sample_look WHERE name = @name",
-        "DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE name = @name)",
-        "UPDATE sample_credential SET credential = '' WHERE name = @name");
+    public void Delete(string name) =>
+        EndingSessions(
+            name,
+            "DELETE FROM sample_account WHERE name = @name",
+            "DELETE FROM sample_profile WHERE name = @name",
+            "DELETE FROM sample_look WHERE name = @name",
+            "DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE name = @name)",
+            "UPDATE sample_credential SET credential = '' WHERE name = @name"
+        );
 
     private void EndingSessions(string name, params string[] statements)
     {
         using var db = store.Open();
         db.Begin();
-        foreach (var sql in statements) db.Run(sql, ("name", name));
+        foreach (var sql in statements)
+            db.Run(sql, ("name", name));
         SessionTable.EndAll(db, name, time.GetUtcNow());
         db.Commit();
     }

@@ -7,7 +7,12 @@ namespace ActorCluster.Sample.SignIn;
 /// <param name="Password">In clear: hence HTTPS.</param>
 /// <param name="Code">The one-time code that makes an admin.</param>
 /// <param name="Admin">Whether the new account is that of an admin; for admins.</param>
-internal sealed record AccountOrder(string? Name = null, string? Password = null, string? Code = null, bool Admin = false)
+internal sealed record AccountOrder(
+    string? Name = null,
+    string? Password = null,
+    string? Code = null,
+    bool Admin = false
+)
 {
     public string? NewPassword { get; init; }
 
@@ -23,7 +28,13 @@ internal sealed record AccountOrder(string? Name = null, string? Password = null
 /// <param name="Ways">How he could sign in here: <c>password</c>, <c>register</c>, <c>code</c> while the one-time code is good, <c>oidc</c>, <c>proxy</c>.</param>
 /// <param name="Provider">What people call the OpenID provider.</param>
 /// <param name="Return">Where to go on; a path of this server.</param>
-internal sealed record Visitor(string? User, IReadOnlyList<string> Roles, IReadOnlyList<string> Ways, string? Provider, string Return);
+internal sealed record Visitor(
+    string? User,
+    IReadOnlyList<string> Roles,
+    IReadOnlyList<string> Ways,
+    string? Provider,
+    string Return
+);
 
 /// <summary>An account as its user and the admins see it. The display name is empty if none is set.</summary>
 internal sealed record AccountView(string Name, string DisplayName, bool Admin, bool Locked, bool HasPassword);
@@ -36,7 +47,10 @@ internal sealed record SessionView(string Id, long Began, string Agent, string A
 
 internal sealed record OwnAccount(AccountView Account, IReadOnlyList<SessionView> Sessions);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow)]
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow
+)]
 [JsonSerializable(typeof(AccountOrder))]
 [JsonSerializable(typeof(Visitor))]
 [JsonSerializable(typeof(Refusal))]

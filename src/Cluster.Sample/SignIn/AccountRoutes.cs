@@ -6,8 +6,15 @@ namespace ActorCluster.Sample.SignIn;
 
 /// <summary>What the sign-in page asks, under <c>/account</c>.</summary>
 internal sealed class AccountRoutes(
-    AccountGate gate, AccountDesk desk, SessionTable sessions, IClientSessions clients, FirstAdminWatch firstAdmin, SignInOptions options,
-    ProxySignIn proxy, ILogger<AccountRoutes> log)
+    AccountGate gate,
+    AccountDesk desk,
+    SessionTable sessions,
+    IClientSessions clients,
+    FirstAdminWatch firstAdmin,
+    SignInOptions options,
+    ProxySignIn proxy,
+    ILogger<AccountRoutes> log
+)
 {
     public static void Map(WebApplication app)
     {
@@ -27,13 +34,20 @@ internal sealed class AccountRoutes(
 
     private Task GoToProviderAsync(HttpContext context) => OidcSignIn.BeginAsync(context, options.Oidc);
 
-    private Task SignInAsync(HttpContext context) => DoAsync(context, order => desk.SignIn(order, proxy.SourceOf(context)));
+    private Task SignInAsync(HttpContext context) =>
+        DoAsync(context, order => desk.SignIn(order, proxy.SourceOf(context)));
 
-    private Task RegisterAsync(HttpContext context) => DoAsync(context, order => desk.Register(order, proxy.SourceOf(context), IsOpenTo(context)));
+    private Task RegisterAsync(HttpContext context) =>
+        DoAsync(context, order => desk.Register(order, proxy.SourceOf(context), IsOpenTo(context)));
 
     /// <summary>An admin makes an account for somebody else.</summary>
-    private Task MakeAsync(HttpContext context) => AdminRoutes.UnlessAdmin(context.User)?.SendAsync(context)
-        ?? DoAsync(context, order => desk.Register(order with { Code = null }, proxy.SourceOf(context), isOpen: true, order.Admin), signsIn: false);
+    private Task MakeAsync(HttpContext context) =>
+        AdminRoutes.UnlessAdmin(context.User)?.SendAsync(context)
+        ?? DoAsync(
+            context,
+            order => desk.Register(order with { Code = null }, proxy.SourceOf(context), isOpen: true, order.Admin),
+            signsIn: false
+        );
 
     private async Task SignOutAsync(HttpContext context)
     {
@@ -42,7 +56,10 @@ internal sealed class AccountRoutes(
             await refusal.SendAsync(context);
             return;
         }
-        if ((await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } user && SessionCheck.SessionOf(user) is { } session)
+        if (
+            (await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } user
+            && SessionCheck.SessionOf(user) is { } session
+        )
         {
             try
             {
@@ -51,7 +68,12 @@ internal sealed class AccountRoutes(
             catch (IOException cause)
             {
                 log.AccountsAway(cause.Message);
-                await (Refusal.Unavailable with { Reason = "The session cannot be ended now. Try again in a moment." }).SendAsync(context);
+                await (
+                    Refusal.Unavailable with
+                    {
+                        Reason = "The session cannot be ended now. Try again in a moment.",
+                    }
+                ).SendAsync(context);
                 return;
             }
 
@@ -62,17 +84,29 @@ internal sealed class AccountRoutes(
         await AnswerAsync(context, new ClaimsPrincipal());
     }
 
-    private Task DoAsync(HttpContext context, Func<AccountOrder, AccountAnswer> work, bool signsIn = true) => gate.PostAsync(context, async order =>
-    {
-        if (!options.Accounts) return new(StatusCodes.Status403Forbidden, "NoAccounts", "This server has no accounts of its own (SignIn:Accounts).");
-        var (account, refusal) = work(order);
-        if (account is null) return refusal;
-        var session = signsIn ? sessions.Begin(account.Name, account.Password, proxy.DeviceOf(context)) : null;
-        var person = Person.Of(account.Name, account.IsAdmin, "password", session);
-        if (signsIn) await context.SignInAsync(SignInSetup.Cookie, person, new AuthenticationProperties { IsPersistent = true });
-        await AnswerAsync(context, person);
-        return null;
-    });
+    private Task DoAsync(HttpContext context, Func<AccountOrder, AccountAnswer> work, bool signsIn = true) =>
+        gate.PostAsync(context, async order =>
+        {
+            if (!options.Accounts)
+                return new(
+                    StatusCodes.Status403Forbidden,
+                    "NoAccounts",
+                    "This server has no accounts of its own (SignIn:Accounts)."
+                );
+            var (account, refusal) = work(order);
+            if (account is null)
+                return refusal;
+            var session = signsIn ? sessions.Begin(account.Name, account.Password, proxy.DeviceOf(context)) : null;
+            var person = Person.Of(account.Name, account.IsAdmin, "password", session);
+            if (signsIn)
+                await context.SignInAsync(
+                    SignInSetup.Cookie,
+                    person,
+                    new AuthenticationProperties { IsPersistent = true }
+                );
+            await AnswerAsync(context, person);
+            return null;
+        });
 
     private bool IsOpenTo(HttpContext context) => options.Register ?? proxy.IsAtThisMachine(context);
 
@@ -80,17 +114,26 @@ internal sealed class AccountRoutes(
     {
         var isCodeGood = options.Accounts && !person.IsInRole(Person.Admin) && await firstAdmin.IsCodeGoodAsync();
         var visitor = new Visitor(
-            person.Identity?.Name, [.. person.FindAll(ClaimTypes.Role).Select(role => role.Value)], [.. WaysFor(context, isCodeGood)], options.Oidc.IsOn ? options.Oidc.Name : null,
-            ReturnPath.Of(context.Request.Query["return"]));
+            person.Identity?.Name,
+            [.. person.FindAll(ClaimTypes.Role).Select(role => role.Value)],
+            [.. WaysFor(context, isCodeGood)],
+            options.Oidc.IsOn ? options.Oidc.Name : null,
+            ReturnPath.Of(context.Request.Query["return"])
+        );
         await Results.Json(visitor, AccountJson.Default.Visitor).ExecuteAsync(context);
     }
 
     private IEnumerable<string> WaysFor(HttpContext context, bool isCodeGood)
     {
-        if (options.Accounts) yield return "password";
-        if (options.Accounts && IsOpenTo(context)) yield return "register";
-        if (isCodeGood) yield return "code";
-        if (options.Oidc.IsOn) yield return "oidc";
-        if (options.Proxy.Header.Length > 0) yield return "proxy";
+        if (options.Accounts)
+            yield return "password";
+        if (options.Accounts && IsOpenTo(context))
+            yield return "register";
+        if (isCodeGood)
+            yield return "code";
+        if (options.Oidc.IsOn)
+            yield return "oidc";
+        if (options.Proxy.Header.Length > 0)
+            yield return "proxy";
     }
 }

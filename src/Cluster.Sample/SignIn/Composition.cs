@@ -81,7 +81,8 @@ internal static class Composition
             for (var i = 0; i < letters.Length; i += 2)
             {
                 s_apart[letters[i + 1]] = (letters[i], mark);
-                if (parts.Length == 3) s_together[(letters[i], mark)] = letters[i + 1];
+                if (parts.Length == 3)
+                    s_together[(letters[i], mark)] = letters[i + 1];
             }
         }
     }
@@ -94,12 +95,17 @@ internal static class Composition
         foreach (var c in TakeApart(text))
         {
             var rank = s_classes.GetValueOrDefault(c);
-            if (letter >= 0 && (between == 0 || between < rank) && s_together.TryGetValue((composed[letter], c), out var one))
+            if (
+                letter >= 0
+                && (between == 0 || between < rank)
+                && s_together.TryGetValue((composed[letter], c), out var one)
+            )
             {
                 composed[letter] = one;
                 continue;
             }
-            if (rank == 0) letter = composed.Length;
+            if (rank == 0)
+                letter = composed.Length;
             between = rank;
             composed.Append(c);
         }
@@ -110,7 +116,8 @@ internal static class Composition
     public static List<char> TakeApart(string text)
     {
         var apart = new List<char>(text.Length);
-        foreach (var c in text) Add(c);
+        foreach (var c in text)
+            Add(c);
         return apart;
 
         void Add(char c)
@@ -122,7 +129,8 @@ internal static class Composition
             }
             var at = apart.Count;
             if (s_classes.GetValueOrDefault(c) is > 0 and var rank)
-                while (at > 0 && s_classes.GetValueOrDefault(apart[at - 1]) > rank) at--;
+                while (at > 0 && s_classes.GetValueOrDefault(apart[at - 1]) > rank)
+                    at--;
             apart.Insert(at, c);
         }
     }

@@ -8,7 +8,8 @@ internal static class FirstAdmin
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
     /// <summary>Nobody waits for it: the start is over by then, and the database there.</summary>
-    public static void AnnounceAfterStart(WebApplication app) => app.Lifetime.ApplicationStarted.Register(() => _ = Task.Run(() => AnnounceAsync(app)));
+    public static void AnnounceAfterStart(WebApplication app) =>
+        app.Lifetime.ApplicationStarted.Register(() => _ = Task.Run(() => AnnounceAsync(app)));
 
     private static async Task AnnounceAsync(WebApplication app)
     {
@@ -18,7 +19,8 @@ internal static class FirstAdmin
         {
             try
             {
-                if (accounts.FirstAdminCode() is { } code) log.NoAdmin("/sign-in.html", code);
+                if (accounts.FirstAdminCode() is { } code)
+                    log.NoAdmin("/sign-in.html", code);
                 return;
             }
             catch (Exception cause) when (cause is DbException or IOException)

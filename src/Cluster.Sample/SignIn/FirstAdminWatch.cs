@@ -16,7 +16,8 @@ internal sealed class FirstAdminWatch(Accounts accounts, TimeProvider time)
     {
         lock (_lock)
         {
-            if (_answer is { } known && (!known.IsCompleted || time.GetElapsedTime(_askedAt) < AgeMax)) return known;
+            if (_answer is { } known && (!known.IsCompleted || time.GetElapsedTime(_askedAt) < AgeMax))
+                return known;
             _askedAt = time.GetTimestamp();
             return _answer = Task.Run(Ask); // The database may block.
         }
@@ -24,7 +25,13 @@ internal sealed class FirstAdminWatch(Accounts accounts, TimeProvider time)
 
     private bool Ask()
     {
-        try { return accounts.FirstAdminCode() is not null; }
-        catch (Exception cause) when (cause is DbException or IOException) { return false; } // Whoever signs in is told.
+        try
+        {
+            return accounts.FirstAdminCode() is not null;
+        }
+        catch (Exception cause) when (cause is DbException or IOException)
+        {
+            return false;
+        } // Whoever signs in is told.
     }
 }

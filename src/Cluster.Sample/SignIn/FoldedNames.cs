@@ -25,18 +25,37 @@ internal sealed class FoldedNames(NodeState node) : NodeFeature
         var ofDeleted = $"FROM {looks} WHERE NOT EXISTS(SELECT 1 FROM {table} p WHERE p.name = sample_look.name)";
         if (await line.ReadAsync(db => db.CountAsync($"SELECT count(*) {ofDeleted}")) > 0)
             await line.TransactAsync(db => db.RunAsync($"DELETE {ofDeleted}"));
-        for (var after = ""; !stop.IsCancellationRequested;)
+        for (var after = ""; !stop.IsCancellationRequested; )
         {
-            var page = await line.ReadAsync(db => db.ReadAsync(
-                row => (Name: row.GetString(0), Shown: row.GetString(1), Folded: row.GetString(2), Look: row.GetString(3)),
-                select, ("after", after)));
-            var changes = page
-                .Where(row => row.Folded != TextFold.Of(row.Shown))
-                .Select(row => new StoreStatement(update, ("folded", TextFold.Of(row.Shown)), ("name", row.Name), ("shown", row.Shown)))
-                .Concat(page.Where(row => row.Look != NameLooks.Of(row.Shown)).Select(row => NameLooks.Set(store, row.Name, row.Shown)))
+            var page = await line.ReadAsync(db =>
+                db.ReadAsync(
+                    row =>
+                        (
+                            Name: row.GetString(0),
+                            Shown: row.GetString(1),
+                            Folded: row.GetString(2),
+                            Look: row.GetString(3)
+                        ),
+                    select,
+                    ("after", after)
+                )
+            );
+            var changes = page.Where(row => row.Folded != TextFold.Of(row.Shown))
+                .Select(row => new StoreStatement(
+                    update,
+                    ("folded", TextFold.Of(row.Shown)),
+                    ("name", row.Name),
+                    ("shown", row.Shown)
+                ))
+                .Concat(
+                    page.Where(row => row.Look != NameLooks.Of(row.Shown))
+                        .Select(row => NameLooks.Set(store, row.Name, row.Shown))
+                )
                 .ToList();
-            if (changes.Count > 0) await line.TransactAsync(db => db.RunAllAsync(changes));
-            if (page.Count < PageSize) return;
+            if (changes.Count > 0)
+                await line.TransactAsync(db => db.RunAllAsync(changes));
+            if (page.Count < PageSize)
+                return;
             after = page[^1].Name;
         }
     }

@@ -10,17 +10,22 @@ internal static class NameLooks
         "CREATE TABLE IF NOT EXISTS sample_look(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL, UNIQUE(skeleton, name))";
 
     /// <summary>A name without letters and digits looks only like itself.</summary>
-    public static string Of(string displayName) => Skeleton.Of(displayName) is { Length: > 0 } skeleton ? skeleton : displayName;
+    public static string Of(string displayName) =>
+        Skeleton.Of(displayName) is { Length: > 0 } skeleton ? skeleton : displayName;
 
     /// <summary>Has no effect if the account has another display name by now.</summary>
-    public static StoreStatement Set(StoreAddress store, string name, string displayName) => new(
-        displayName.Length == 0
-            ? $"DELETE FROM {store.Table("sample_look")} WHERE name IN (SELECT name {WithDisplayName(store)})"
-            : $"""
-              INSERT INTO {store.Table("sample_look")} SELECT name, @look {WithDisplayName(store)}
-              ON CONFLICT (name) DO UPDATE SET skeleton = excluded.skeleton
-              """,
-        ("name", name), ("shown", displayName), ("look", Of(displayName)));
+    public static StoreStatement Set(StoreAddress store, string name, string displayName) =>
+        new(
+            displayName.Length == 0
+                ? $"DELETE FROM {store.Table("sample_look")} WHERE name IN (SELECT name {WithDisplayName(store)})"
+                : $"""
+                INSERT INTO {store.Table("sample_look")} SELECT name, @look {WithDisplayName(store)}
+                ON CONFLICT (name) DO UPDATE SET skeleton = excluded.skeleton
+                """,
+            ("name", name),
+            ("shown", displayName),
+            ("look", Of(displayName))
+        );
 
     /// <summary>A query for the other accounts whose name or display name looks like what the account <c>a</c> is shown as.</summary>
     public static string Namesakes(StoreAddress store)

@@ -29,10 +29,16 @@ internal sealed class OidcOptions
 
     public IEnumerable<string> Faults()
     {
-        if (!IsOn) yield break;
-        if (!Uri.TryCreate(Authority, UriKind.Absolute, out var url) || !(url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && url.IsLoopback)))
+        if (!IsOn)
+            yield break;
+        if (
+            !Uri.TryCreate(Authority, UriKind.Absolute, out var url)
+            || !(url.Scheme == Uri.UriSchemeHttps || (url.Scheme == Uri.UriSchemeHttp && url.IsLoopback))
+        )
             yield return $"Oidc:Authority is '{Authority}'; give the provider's https URL.";
-        if (ClientId.Length == 0) yield return "Oidc:ClientId is missing; give the one that the provider has for this server.";
-        if (AccountName.Read(Name).Fault is not null || Name.Length > NameMax) yield return $"Oidc:Name is '{Name}'; give 1 to {NameMax} letters and digits.";
+        if (ClientId.Length == 0)
+            yield return "Oidc:ClientId is missing; give the one that the provider has for this server.";
+        if (AccountName.Read(Name).Fault is not null || Name.Length > NameMax)
+            yield return $"Oidc:Name is '{Name}'; give 1 to {NameMax} letters and digits.";
     }
 }

@@ -17,8 +17,10 @@ internal static class Person
     public static ClaimsPrincipal Of(string name, bool isAdmin, string way, string? session = null)
     {
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, name), new Claim(ClaimTypes.Role, User)], way);
-        if (isAdmin) identity.AddClaim(new Claim(ClaimTypes.Role, Admin));
-        if (session is not null) identity.AddClaim(new Claim(SessionCheck.Claim, session));
+        if (isAdmin)
+            identity.AddClaim(new Claim(ClaimTypes.Role, Admin));
+        if (session is not null)
+            identity.AddClaim(new Claim(SessionCheck.Claim, session));
         return new ClaimsPrincipal(identity);
     }
 }

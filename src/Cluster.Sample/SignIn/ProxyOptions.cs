@@ -16,7 +16,8 @@ internal sealed class ProxyOptions
     /// <summary>Whether requests from that address come through it.</summary>
     public bool IsAt(IPAddress? address)
     {
-        if (address is null || _from.Length == 0) return false;
+        if (address is null || _from.Length == 0)
+            return false;
         var plain = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
         return Array.Exists(_from, network => network.Contains(plain));
     }
@@ -28,9 +29,12 @@ internal sealed class ProxyOptions
         var networks = new List<IPNetwork>();
         foreach (var entry in entries)
         {
-            if (IPAddress.TryParse(entry, out var address)) networks.Add(new IPNetwork(address, address.GetAddressBytes().Length * 8));
-            else if (IPNetwork.TryParse(entry, out var network)) networks.Add(network);
-            else return false;
+            if (IPAddress.TryParse(entry, out var address))
+                networks.Add(new IPNetwork(address, address.GetAddressBytes().Length * 8));
+            else if (IPNetwork.TryParse(entry, out var network))
+                networks.Add(network);
+            else
+                return false;
         }
         _from = [.. _from, .. networks];
         return true;
@@ -38,7 +42,9 @@ internal sealed class ProxyOptions
 
     public IEnumerable<string> Faults()
     {
-        if (Header.Length > 0 && _from.Length == 0) yield return $"Proxy:Header is '{Header}', but Proxy:From is missing: anybody could send it. Give the proxy's address.";
-        if (Admin is not null && Header.Length == 0) yield return "Proxy:Admin needs Proxy:Header, by which the proxy names the user.";
+        if (Header.Length > 0 && _from.Length == 0)
+            yield return $"Proxy:Header is '{Header}', but Proxy:From is missing: anybody could send it. Give the proxy's address.";
+        if (Admin is not null && Header.Length == 0)
+            yield return "Proxy:Admin needs Proxy:Header, by which the proxy names the user.";
     }
 }

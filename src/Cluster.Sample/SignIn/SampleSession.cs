@@ -19,7 +19,8 @@ internal sealed class SampleSession(StoreSession db, Action closed) : IDisposabl
 
     public void Run(StoreStatement statement) => Run(statement.Sql, statement.Values!);
 
-    public List<T> Read<T>(Func<DbDataReader, T> row, string sql, params (string Name, object? Value)[] values) => Wait(db.ReadAsync(row, sql, values));
+    public List<T> Read<T>(Func<DbDataReader, T> row, string sql, params (string Name, object? Value)[] values) =>
+        Wait(db.ReadAsync(row, sql, values));
 
     public void Dispose()
     {

@@ -10,12 +10,13 @@ internal sealed class SampleStore(StoreAddress store)
     public static readonly Migration[] Migrations =
     [
         new("sample", 1, _ =>
-        [
-            "CREATE TABLE IF NOT EXISTS sample_account" +
-            "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, subject TEXT UNIQUE, is_admin INTEGER NOT NULL)",
-            "CREATE TABLE IF NOT EXISTS sample_first_admin(one INTEGER PRIMARY KEY, code TEXT NOT NULL)", // One row; its code is empty once it was used.
-            "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)",
-        ]),
+            [
+                "CREATE TABLE IF NOT EXISTS sample_account"
+                    + "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, subject TEXT UNIQUE, is_admin INTEGER NOT NULL)",
+                "CREATE TABLE IF NOT EXISTS sample_first_admin(one INTEGER PRIMARY KEY, code TEXT NOT NULL)", // One row; its code is empty once it was used.
+                "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)",
+            ]
+        ),
         new("sample", 2, _ => SessionTable.Statements),
         new("sample", 3, _ => [AccountBook.Table, SessionTable.Devices]),
         new("sample", 4, _ => [NameLooks.Table]),
@@ -34,10 +35,14 @@ internal sealed class SampleStore(StoreAddress store)
     /// <exception cref="IOException">The database does not answer.</exception>
     public SampleSession Open()
     {
-        if (!_turn.Wait(Patience)) throw new IOException("The database is busy.");
+        if (!_turn.Wait(Patience))
+            throw new IOException("The database is busy.");
         try
         {
-            return new SampleSession(SampleSession.Wait(store.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)), () => _turn.Release());
+            return new SampleSession(
+                SampleSession.Wait(store.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)),
+                () => _turn.Release()
+            );
         }
         catch
         {

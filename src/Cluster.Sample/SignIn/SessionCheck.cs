@@ -23,7 +23,12 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
     public static Task RefuseUnchecked(HttpContext context, RequestDelegate next)
     {
         var path = context.Request.Path;
-        if (!context.Items.ContainsKey(s_unchecked) || path.StartsWithSegments("/health") || path.StartsWithSegments("/CAMServer") || path == "/cluster/status")
+        if (
+            !context.Items.ContainsKey(s_unchecked)
+            || path.StartsWithSegments("/health")
+            || path.StartsWithSegments("/CAMServer")
+            || path == "/cluster/status"
+        )
             return next(context);
         return Refusal.Unavailable.SendAsync(context);
     }
@@ -35,7 +40,8 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
         var isOfEarlierRelease = SessionOf(user) is null;
         var id = SessionOf(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
-        if (isOfEarlierRelease) ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
+        if (isOfEarlierRelease)
+            ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
 
         bool lasts;
         try
@@ -58,18 +64,24 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
             }
         }
 
-        if (!lasts) context.RejectPrincipal();
+        if (!lasts)
+            context.RejectPrincipal();
     }
 
     /// <summary>Ends the session of a cookie that a new sign-in replaces. No sign-out could end it afterwards.</summary>
     public async Task EndReplacedAsync(HttpContext context)
     {
-        if ((await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } before && SessionOf(before) is { } id) sessions.End(id);
+        if (
+            (await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } before
+            && SessionOf(before) is { } id
+        )
+            sessions.End(id);
     }
 
     public void Remember(string id, bool lasts)
     {
-        if (!_remembered.ContainsKey(id) && _remembered.Count >= RememberedMax) _remembered.Clear();
+        if (!_remembered.ContainsKey(id) && _remembered.Count >= RememberedMax)
+            _remembered.Clear();
         _remembered[id] = lasts;
     }
 }

@@ -22,7 +22,8 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     ];
 
     /// <summary>From where a session began.</summary>
-    public const string Devices = "CREATE TABLE IF NOT EXISTS sample_device(id TEXT PRIMARY KEY, agent TEXT NOT NULL, address TEXT NOT NULL)";
+    public const string Devices =
+        "CREATE TABLE IF NOT EXISTS sample_device(id TEXT PRIMARY KEY, agent TEXT NOT NULL, address TEXT NOT NULL)";
 
     private const int ListedMax = 100;
     private const string Credential = "coalesce(password, subject, '')";
@@ -43,10 +44,19 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         var old = ("old", (object)now.AddDays(-1).ToUnixTimeSeconds());
         db.Run("DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE expires < @old)", old);
         db.Run("DELETE FROM sample_session WHERE expires < @old", old);
-        db.Run("INSERT INTO sample_device VALUES(@id, @agent, @address)", ("id", id), ("agent", device.Agent), ("address", device.Address));
+        db.Run(
+            "INSERT INTO sample_device VALUES(@id, @agent, @address)",
+            ("id", id),
+            ("agent", device.Agent),
+            ("address", device.Address)
+        );
         db.Run(
             $"INSERT INTO sample_session SELECT @id, name, {(password is null ? "subject" : "@password")}, @expires FROM sample_account WHERE name = @name",
-            ("id", id), ("name", name), ("password", password ?? ""), ("expires", (now + Lifetime).ToUnixTimeSeconds()));
+            ("id", id),
+            ("name", name),
+            ("password", password ?? ""),
+            ("expires", (now + Lifetime).ToUnixTimeSeconds())
+        );
         db.Commit();
         return id;
     }
@@ -59,9 +69,13 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         db.Begin();
         NoteCredential(db, name, since: 0, time.GetUtcNow());
         db.Run(
-            "INSERT INTO sample_session SELECT @id, name, credential, @expires FROM sample_credential " +
-            "WHERE name = @name AND since < @issued ON CONFLICT DO NOTHING",
-            ("id", id), ("name", name), ("issued", issued.ToUnixTimeSeconds()), ("expires", (issued + Lifetime).ToUnixTimeSeconds()));
+            "INSERT INTO sample_session SELECT @id, name, credential, @expires FROM sample_credential "
+                + "WHERE name = @name AND since < @issued ON CONFLICT DO NOTHING",
+            ("id", id),
+            ("name", name),
+            ("issued", issued.ToUnixTimeSeconds()),
+            ("expires", (issued + Lifetime).ToUnixTimeSeconds())
+        );
         db.Commit();
     }
 
@@ -77,7 +91,11 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     public void EndOwn(string name, string? id, string current)
     {
         using var db = store.Open();
-        db.Run($"UPDATE sample_session SET credential = '' WHERE name = @name AND id {(id is null ? "<>" : "=")} @id", ("name", name), ("id", id ?? current));
+        db.Run(
+            $"UPDATE sample_session SET credential = '' WHERE name = @name AND id {(id is null ? "<>" : "=")} @id",
+            ("name", name),
+            ("id", id ?? current)
+        );
     }
 
     /// <summary>A user's sessions that last, the newest first.</summary>
@@ -87,7 +105,12 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         using var db = store.Open();
         return db.Read(
             row => new SessionView(
-                row.GetString(0), (row.GetInt64(1) - (long)Lifetime.TotalSeconds) * 1_000, row.GetString(2), row.GetString(3), row.GetString(0) == current),
+                row.GetString(0),
+                (row.GetInt64(1) - (long)Lifetime.TotalSeconds) * 1_000,
+                row.GetString(2),
+                row.GetString(3),
+                row.GetString(0) == current
+            ),
             $"""
             SELECT s.id, s.expires, coalesce(d.agent, ''), coalesce(d.address, '')
             FROM sample_session s JOIN sample_account a ON a.name = s.name LEFT JOIN sample_device d ON d.id = s.id
@@ -95,7 +118,9 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
             ORDER BY s.expires DESC
             LIMIT {ListedMax}
             """,
-            ("name", name), ("now", time.GetUtcNow().ToUnixTimeSeconds()));
+            ("name", name),
+            ("now", time.GetUtcNow().ToUnixTimeSeconds())
+        );
     }
 
     /// <summary>Whether each of these sessions lasts. One that the database does not have is left out.</summary>
@@ -111,8 +136,14 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
                 FROM sample_session s LEFT JOIN sample_account a ON a.name = s.name LEFT JOIN sample_profile p ON p.name = s.name
                 WHERE id IN ({string.Join(", ", some.Select((_, i) => $"@id{i}"))})
                 """,
-                [.. some.Select((id, i) => ($"id{i}", (object)id))]);
-            foreach (var (id, lasts) in await store.Reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt32(1) == 1))) found[id] = lasts;
+                [.. some.Select((id, i) => ($"id{i}", (object)id))]
+            );
+            foreach (
+                var (id, lasts) in await store.Reader.ReadAsync(statement, row =>
+                    (row.GetString(0), row.GetInt32(1) == 1)
+                )
+            )
+                found[id] = lasts;
         }
 
         return found;
@@ -123,28 +154,46 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// <param name="name">Of the account.</param>
     /// <param name="since">For a name that has no record.</param>
     /// <param name="now">For one whose record has another credential.</param>
-    public static void NoteCredential(SampleSession db, string name, long since, DateTimeOffset now) => db.Run(
-        $"""
-        INSERT INTO sample_credential SELECT name, {Credential}, @since FROM sample_account WHERE name = @name
-        ON CONFLICT (name) DO UPDATE SET credential = excluded.credential, since = @now WHERE sample_credential.credential <> excluded.credential
-        """,
-        ("name", name), ("since", since), ("now", now.ToUnixTimeSeconds()));
+    public static void NoteCredential(SampleSession db, string name, long since, DateTimeOffset now) =>
+        db.Run(
+            $"""
+            INSERT INTO sample_credential SELECT name, {Credential}, @since FROM sample_account WHERE name = @name
+            ON CONFLICT (name) DO UPDATE SET credential = excluded.credential, since = @now WHERE sample_credential.credential <> excluded.credential
+            """,
+            ("name", name),
+            ("since", since),
+            ("now", now.ToUnixTimeSeconds())
+        );
 
     /// <summary>Ends sessions whose credential stays the same, as after a lock, or when a deleted OpenID account is made again.</summary>
     public static void EndAll(SampleSession db, string name, DateTimeOffset now)
     {
         db.Run("UPDATE sample_session SET credential = '' WHERE name = @name", ("name", name));
-        db.Run("UPDATE sample_credential SET since = @now WHERE name = @name", ("name", name), ("now", now.ToUnixTimeSeconds()));
+        db.Run(
+            "UPDATE sample_credential SET since = @now WHERE name = @name",
+            ("name", name),
+            ("now", now.ToUnixTimeSeconds())
+        );
     }
 
     /// <summary>Lets the session that has changed the password go on.</summary>
     public static void Keep(SampleSession db, string id, string before, string after) =>
-        db.Run("UPDATE sample_session SET credential = @after WHERE id = @id AND credential = @before", ("id", id), ("before", before), ("after", after));
+        db.Run(
+            "UPDATE sample_session SET credential = @after WHERE id = @id AND credential = @before",
+            ("id", id),
+            ("before", before),
+            ("after", after)
+        );
 
     /// <summary>The same password has a stronger hash now: its sessions go on.</summary>
     public static void Rehashed(SampleSession db, string name, string before, string after)
     {
         foreach (var table in (string[])["sample_session", "sample_credential"])
-            db.Run($"UPDATE {table} SET credential = @after WHERE name = @name AND credential = @before", ("name", name), ("before", before), ("after", after));
+            db.Run(
+                $"UPDATE {table} SET credential = @after WHERE name = @name AND credential = @before",
+                ("name", name),
+                ("before", before),
+                ("after", after)
+            );
     }
 }

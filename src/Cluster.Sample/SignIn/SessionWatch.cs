@@ -5,7 +5,8 @@ using ActorCluster.Sessions;
 namespace ActorCluster.Sample.SignIn;
 
 /// <summary>Ends open connections whose session has ended. It asks the database, since an operator's SQL tells no node.</summary>
-internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IClientSessions clients) : BackgroundService
+internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IClientSessions clients)
+    : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
 
@@ -22,7 +23,8 @@ internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IC
 
         var ended = new CancellationTokenSource();
         using var aborted = CancellationTokenSource.CreateLinkedTokenSource(ended.Token, context.RequestAborted);
-        if (!context.WebSockets.IsWebSocketRequest) context.RequestAborted = aborted.Token; // The gateway closes its own, with a reason.
+        if (!context.WebSockets.IsWebSocketRequest)
+            context.RequestAborted = aborted.Token; // The gateway closes its own, with a reason.
         _requests[ended] = (context.User.Identity!.Name!, session);
         try
         {
@@ -46,7 +48,8 @@ internal sealed class SessionWatch(SessionTable sessions, SessionCheck check, IC
                 foreach (var same in open.Where(same => !found.GetValueOrDefault(same.Key.Session)))
                 {
                     check.Remember(same.Key.Session, lasts: false);
-                    foreach (var request in same) await request.CancelAsync();
+                    foreach (var request in same)
+                        await request.CancelAsync();
                     // A member that is slow to confirm holds up no other session.
                     _ = clients.DisconnectSessionAsync(same.Key.User, same.Key.Session, stoppingToken);
                 }

@@ -7,7 +7,8 @@ internal sealed class SharedCookie(string domain) : CookieBuilder
     {
         var cookie = base.Build(context, expiresFrom);
         var host = context.Request.Host.Host;
-        if (domain.Length > 0 && ("." + host).EndsWith("." + domain, StringComparison.OrdinalIgnoreCase)) cookie.Domain = domain;
+        if (domain.Length > 0 && ("." + host).EndsWith("." + domain, StringComparison.OrdinalIgnoreCase))
+            cookie.Domain = domain;
         return cookie;
     }
 }

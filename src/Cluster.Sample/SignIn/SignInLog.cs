@@ -2,10 +2,18 @@ namespace ActorCluster.Sample.SignIn;
 
 internal static partial class SignInLog
 {
-    [LoggerMessage(1, LogLevel.Information, "There is no admin yet. Make an account at {Page} with the one-time code {Code}, and it will be one.")]
+    [LoggerMessage(
+        1,
+        LogLevel.Information,
+        "There is no admin yet. Make an account at {Page} with the one-time code {Code}, and it will be one."
+    )]
     public static partial void NoAdmin(this ILogger log, string page, string code);
 
-    [LoggerMessage(2, LogLevel.Warning, "{Provider} did not sign somebody in: {Reason} Check SignIn:Oidc, and that the provider knows this server's URL with /account/oidc/callback.")]
+    [LoggerMessage(
+        2,
+        LogLevel.Warning,
+        "{Provider} did not sign somebody in: {Reason} Check SignIn:Oidc, and that the provider knows this server's URL with /account/oidc/callback."
+    )]
     public static partial void ProviderFailed(this ILogger log, string provider, string reason);
 
     [LoggerMessage(3, LogLevel.Warning, "The accounts cannot be reached, so nobody can sign in: {Reason}")]
@@ -14,8 +22,12 @@ internal static partial class SignInLog
     [LoggerMessage(4, LogLevel.Debug, "A cookie's session could not be checked: {Reason}")]
     public static partial void SessionUnchecked(this ILogger log, string reason);
 
-    [LoggerMessage(5, LogLevel.Warning, "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. " +
-        "If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes.")]
+    [LoggerMessage(
+        5,
+        LogLevel.Warning,
+        "{Provider} sent no claim '{Claim}' for {User}, so SignIn:Oidc:Admin makes no admin. "
+            + "If the provider sends it only for a certain scope, add that to SignIn:Oidc:Scopes."
+    )]
     public static partial void NoAdminClaim(this ILogger log, string provider, string claim, string user);
 
     [LoggerMessage(6, LogLevel.Information, "Admin {Admin} has changed an account: {Action} {User}")]

@@ -31,9 +31,16 @@ internal sealed class SignInOptions
     {
         var options = new SignInOptions();
         var faults = new List<string>();
-        foreach (var (key, value) in configuration.GetSection(Section).AsEnumerable(makePathsRelative: true).OrderBy(s => s.Key, StringComparer.Ordinal))
+        foreach (
+            var (key, value) in configuration
+                .GetSection(Section)
+                .AsEnumerable(makePathsRelative: true)
+                .OrderBy(s => s.Key, StringComparer.Ordinal)
+        )
             if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault)
-                faults.Add($"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}.");
+                faults.Add(
+                    $"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}."
+                );
         faults.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(fault => $"{Section}:{fault}"));
         return faults.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', faults));
     }
@@ -45,15 +52,18 @@ internal sealed class SignInOptions
         switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))
         {
             case "ACCOUNTS":
-                if (TypedValues.Switch(value) is not { } accounts) return MustBeSwitch;
+                if (TypedValues.Switch(value) is not { } accounts)
+                    return MustBeSwitch;
                 Accounts = accounts;
                 return null;
             case "REGISTER":
-                if (TypedValues.Switch(value) is not { } register) return MustBeSwitch;
+                if (TypedValues.Switch(value) is not { } register)
+                    return MustBeSwitch;
                 Register = register;
                 return null;
             case "GUESTS":
-                if (TypedValues.Switch(value) is not { } guests) return MustBeSwitch;
+                if (TypedValues.Switch(value) is not { } guests)
+                    return MustBeSwitch;
                 Guests = guests;
                 return null;
             case "DOMAIN":
@@ -78,14 +88,20 @@ internal sealed class SignInOptions
                 Oidc.Name = value;
                 return null;
             case "OIDC:ADMIN":
-                return (Oidc.Admin = AdminRule.Parse(value)) is null ? "give CLAIM=VALUE, for example groups=chat-admins" : null;
+                return (Oidc.Admin = AdminRule.Parse(value)) is null
+                    ? "give CLAIM=VALUE, for example groups=chat-admins"
+                    : null;
             case "PROXY:HEADER":
                 Proxy.Header = value;
                 return null;
             case "PROXY:FROM":
-                return Proxy.TakeFrom(value) ? null : "give addresses or networks, separated by commas, for example 10.0.0.5, 192.168.1.0/24";
+                return Proxy.TakeFrom(value)
+                    ? null
+                    : "give addresses or networks, separated by commas, for example 10.0.0.5, 192.168.1.0/24";
             case "PROXY:ADMIN":
-                return (Proxy.Admin = AdminRule.Parse(value)) is null ? "give HEADER=VALUE, for example X-Forwarded-Groups=chat-admins" : null;
+                return (Proxy.Admin = AdminRule.Parse(value)) is null
+                    ? "give HEADER=VALUE, for example X-Forwarded-Groups=chat-admins"
+                    : null;
             default:
                 return "there is no such setting; docs/operations.md lists those of sign-in";
         }

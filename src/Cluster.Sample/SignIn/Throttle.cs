@@ -23,7 +23,10 @@ internal sealed class Throttle(TimeProvider time)
     {
         lock (_lock)
         {
-            var (forSource, forName) = (Left((source, null), SourceFailuresMax), name is null ? TimeSpan.Zero : Left((source, name), NameFailuresMax));
+            var (forSource, forName) = (
+                Left((source, null), SourceFailuresMax),
+                name is null ? TimeSpan.Zero : Left((source, name), NameFailuresMax)
+            );
             return forSource > forName ? forSource : forName;
         }
     }
@@ -32,25 +35,36 @@ internal sealed class Throttle(TimeProvider time)
     {
         lock (_lock)
         {
-            while (_failures.Count > 0 && time.GetElapsedTime(_failures.GetAt(0).Value.Since) >= Window) _failures.RemoveAt(0);
+            while (_failures.Count > 0 && time.GetElapsedTime(_failures.GetAt(0).Value.Since) >= Window)
+                _failures.RemoveAt(0);
             Count((source, null));
-            if (name is not null) Count((source, name));
-            while (_failures.Count > CountsMax) _failures.RemoveAt(0);
+            if (name is not null)
+                Count((source, name));
+            while (_failures.Count > CountsMax)
+                _failures.RemoveAt(0);
         }
     }
 
     /// <summary>Whoever knows the password may have mistyped it before.</summary>
     public void Forget(string source, string name)
     {
-        lock (_lock) _failures.Remove((source, name));
+        lock (_lock)
+            _failures.Remove((source, name));
     }
 
     private TimeSpan Left((string, string?) key, int max) =>
-        _failures.TryGetValue(key, out var failed) && failed.Count >= max && Window - time.GetElapsedTime(failed.Since) is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero;
+        _failures.TryGetValue(key, out var failed)
+        && failed.Count >= max
+        && Window - time.GetElapsedTime(failed.Since) is var left
+        && left > TimeSpan.Zero
+            ? left
+            : TimeSpan.Zero;
 
     private void Count((string, string?) key)
     {
-        if (_failures.TryGetValue(key, out var failed)) _failures[key] = (failed.Count + 1, failed.Since);
-        else _failures.Add(key, (1, time.GetTimestamp()));
+        if (_failures.TryGetValue(key, out var failed))
+            _failures[key] = (failed.Count + 1, failed.Since);
+        else
+            _failures.Add(key, (1, time.GetTimestamp()));
     }
 }

@@ -26,8 +26,11 @@ internal sealed class BatchDelay(TimeSpan longest)
         var isAfterPause = now - _lastAt > s_pause;
         _lastAt = now;
         _messages++;
-        if (!isAfterPause && now - _windowFrom < s_window) return;
-        Current = isAfterPause ? TimeSpan.Zero : For(_messages / (now - _windowFrom).TotalSeconds / Environment.ProcessorCount, longest);
+        if (!isAfterPause && now - _windowFrom < s_window)
+            return;
+        Current = isAfterPause
+            ? TimeSpan.Zero
+            : For(_messages / (now - _windowFrom).TotalSeconds / Environment.ProcessorCount, longest);
         _windowFrom = now;
         _messages = 0;
     }

@@ -47,7 +47,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         {
             _queue.Enqueue(message);
             _queued += message.Bytes.Length;
-            if (_isFlushDue || _isWriting) return false;
+            if (_isFlushDue || _isWriting)
+                return false;
             return _isFlushDue = true;
         }
     }
@@ -70,8 +71,10 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         }
         var written = FlushAsync();
         await written.WaitAsync(s_patience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (written.IsCompleted) return;
-        lock (_lock) _isLagging = _isWriting;
+        if (written.IsCompleted)
+            return;
+        lock (_lock)
+            _isLagging = _isWriting;
     }
 
     public void Flush()
@@ -79,7 +82,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         lock (_lock)
         {
             _isFlushDue = false;
-            if (_isWriting || _queue.Count == 0) return;
+            if (_isWriting || _queue.Count == 0)
+                return;
             _isWriting = true;
         }
         _ = WriteAllAsync();
@@ -100,11 +104,15 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
     public async Task CloseAsync(string? reason, bool allowReconnect)
     {
         var told = TellAsync();
-        await told.WaitAsync(s_closeWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        if (!told.IsCompletedSuccessfully) connection.Features.Get<IConnectionLifetimeFeature>()?.Abort();
+        await told.WaitAsync(s_closeWithin)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        if (!told.IsCompletedSuccessfully)
+            connection.Features.Get<IConnectionLifetimeFeature>()?.Abort();
         // After an abort, SignalR adds a close message of its own that forbids reconnecting.
-        if (allowReconnect && connection.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime) lifetime.RequestClose();
-        else connection.Abort();
+        if (allowReconnect && connection.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)
+            lifetime.RequestClose();
+        else
+            connection.Abort();
         Clear();
 
         async Task TellAsync()
@@ -127,7 +135,8 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             {
                 connection.Abort(); // The stream has a hole. SignalR handles the failures of its own writes in the same way.
             }
-            if (rented is not null) ArrayPool<byte>.Shared.Return(rented);
+            if (rented is not null)
+                ArrayPool<byte>.Shared.Return(rented);
         }
     }
 
@@ -144,12 +153,14 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             {
                 _isWriting = false;
                 _isLagging = false;
-                if (_queue.EnsureCapacity(0) > KeptEntries) _queue.TrimExcess(); // .NET 8 has no Queue.Capacity.
+                if (_queue.EnsureCapacity(0) > KeptEntries)
+                    _queue.TrimExcess(); // .NET 8 has no Queue.Capacity.
                 return null;
             }
             var bytes = first.Bytes.Length;
             _taken += bytes;
-            if (!_joinsMessages || !NextFits(bytes)) return first.Message;
+            if (!_joinsMessages || !NextFits(bytes))
+                return first.Message;
 
             rented = ArrayPool<byte>.Shared.Rent(BatchBytes);
             first.Bytes.Span.CopyTo(rented);

@@ -13,9 +13,12 @@ internal sealed class Delivery(ClientQueue? caller)
     /// <returns>True if the sender flushes this queue: its caller's always, and on a quiet node all.</returns>
     public bool Takes(ClientQueue queue, bool isQuiet)
     {
-        if (_fastest is null || queue.Backlog < _fastest.Backlog) _fastest = queue;
-        if (queue == caller) return _isForCaller = true;
-        if (isQuiet) (_due ??= []).Add(queue);
+        if (_fastest is null || queue.Backlog < _fastest.Backlog)
+            _fastest = queue;
+        if (queue == caller)
+            return _isForCaller = true;
+        if (isQuiet)
+            (_due ??= []).Add(queue);
         return isQuiet;
     }
 
@@ -24,8 +27,10 @@ internal sealed class Delivery(ClientQueue? caller)
     {
         _due?.ForEach(queue => queue.Flush());
         // Otherwise the result of the hub method would overtake the message.
-        if (_isForCaller) await caller!.KeepPaceAsync().ConfigureAwait(false);
+        if (_isForCaller)
+            await caller!.KeepPaceAsync().ConfigureAwait(false);
         // Otherwise a loop of sends would outrun all of its recipients, and they would be closed.
-        else if (isLocalOnly && _fastest is { Backlog: > PacedAboveBytes }) await _fastest.KeepPaceAsync().ConfigureAwait(false);
+        else if (isLocalOnly && _fastest is { Backlog: > PacedAboveBytes })
+            await _fastest.KeepPaceAsync().ConfigureAwait(false);
     }
 }

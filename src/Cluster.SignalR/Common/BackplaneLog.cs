@@ -10,19 +10,33 @@ internal static partial class BackplaneLog
     [LoggerMessage(4002, LogLevel.Information, "Node {Node} is gone, and so are its {Count} SignalR connections.")]
     public static partial void NodeRemoved(this ILogger log, string node, int count);
 
-    [LoggerMessage(4003, LogLevel.Warning,
-        "Node {Node} does not answer, and its backlog has exceeded MaxNodeBacklogBytes. Messages to its clients are dropped. " +
-        "It will close those clients when it is reachable again.")]
+    [LoggerMessage(
+        4003,
+        LogLevel.Warning,
+        "Node {Node} does not answer, and its backlog has exceeded MaxNodeBacklogBytes. Messages to its clients are dropped. "
+            + "It will close those clients when it is reachable again."
+    )]
     public static partial void BacklogDropped(this ILogger log, string node);
 
-    [LoggerMessage(4004, LogLevel.Warning, "Messages from node {Node} were lost. All {Count} SignalR connections of this node are closed.")]
+    [LoggerMessage(
+        4004,
+        LogLevel.Warning,
+        "Messages from node {Node} were lost. All {Count} SignalR connections of this node are closed."
+    )]
     public static partial void MessagesMissed(this ILogger log, Exception? cause, string node, int count);
 
-    [LoggerMessage(4005, LogLevel.Information, "Connection {Connection} is closed: its backlog has exceeded MaxClientBacklogBytes.")]
+    [LoggerMessage(
+        4005,
+        LogLevel.Information,
+        "Connection {Connection} is closed: its backlog has exceeded MaxClientBacklogBytes."
+    )]
     public static partial void SlowClient(this ILogger log, string connection);
 
-    [LoggerMessage(4006, LogLevel.Warning,
-        "Connection {Connection} is closed: a node has sent it a message, but lacks its hub protocol '{Protocol}'. " +
-        "Add the same protocols on all nodes.")]
+    [LoggerMessage(
+        4006,
+        LogLevel.Warning,
+        "Connection {Connection} is closed: a node has sent it a message, but lacks its hub protocol '{Protocol}'. "
+            + "Add the same protocols on all nodes."
+    )]
     public static partial void ProtocolMissing(this ILogger log, string connection, string protocol);
 }

@@ -39,8 +39,10 @@ public sealed class ClusterBackplaneOptions
     {
         if (MaxMessageBytes is < 1024 or > 128 * Mebibyte)
             yield return $"{nameof(MaxMessageBytes)} is {MaxMessageBytes}; give 1024 to {128 * Mebibyte} bytes.";
-        if (MaxClientBacklogBytes < MaxMessageBytes) yield return BelowMessage(nameof(MaxClientBacklogBytes), MaxClientBacklogBytes);
-        if (MaxNodeBacklogBytes < MaxMessageBytes) yield return BelowMessage(nameof(MaxNodeBacklogBytes), MaxNodeBacklogBytes);
+        if (MaxClientBacklogBytes < MaxMessageBytes)
+            yield return BelowMessage(nameof(MaxClientBacklogBytes), MaxClientBacklogBytes);
+        if (MaxNodeBacklogBytes < MaxMessageBytes)
+            yield return BelowMessage(nameof(MaxNodeBacklogBytes), MaxNodeBacklogBytes);
         if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromHours(1))
             yield return $"{nameof(Timeout)} is {Timeout}; give 00:00:01 to 01:00:00.";
         if (MaxBatchDelay < TimeSpan.Zero || MaxBatchDelay > TimeSpan.FromSeconds(1))

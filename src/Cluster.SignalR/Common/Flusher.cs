@@ -22,7 +22,8 @@ internal sealed class Flusher(Func<TimeSpan> delay) : IThreadPoolWorkItem
         lock (_lock)
         {
             _due.Add(output);
-            if (_isScheduled) return;
+            if (_isScheduled)
+                return;
             _isScheduled = true;
         }
         Schedule();
@@ -30,21 +31,26 @@ internal sealed class Flusher(Func<TimeSpan> delay) : IThreadPoolWorkItem
 
     public void Execute()
     {
-        lock (_lock) (_due, _spare) = (_spare, _due);
-        foreach (var output in _spare) output.Flush();
+        lock (_lock)
+            (_due, _spare) = (_spare, _due);
+        foreach (var output in _spare)
+            output.Flush();
         _spare.Clear();
         lock (_lock)
         {
             _isScheduled = _due.Count > 0;
-            if (!_isScheduled) return;
+            if (!_isScheduled)
+                return;
         }
         Schedule();
     }
 
     private void Schedule()
     {
-        if (delay() is { Ticks: > 0 } time) Task.Delay(time).ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(Queue);
-        else Queue();
+        if (delay() is { Ticks: > 0 } time)
+            Task.Delay(time).ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(Queue);
+        else
+            Queue();
     }
 
     private void Queue() => ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);

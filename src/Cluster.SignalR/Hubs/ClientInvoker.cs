@@ -11,11 +11,15 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
     {
         var call = new InvocationMessage(RemoteCalls.NewId(), method, args);
         Connection? local;
-        lock (backplane.Node.Gate) local = backplane.Local.Table[hub].Find(connectionId);
+        lock (backplane.Node.Gate)
+            local = backplane.Local.Table[hub].Find(connectionId);
         try
         {
-            var completion = await (local is null ? AskRemote(connectionId, call, typeof(T)) : AskLocalAsync(local, call, typeof(T)))
-                .WaitAsync(cancel).ConfigureAwait(false);
+            var completion = await (
+                local is null ? AskRemote(connectionId, call, typeof(T)) : AskLocalAsync(local, call, typeof(T))
+            )
+                .WaitAsync(cancel)
+                .ConfigureAwait(false);
             return completion.HasResult ? (T)completion.Result! : throw new HubException(completion.Error);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
@@ -41,12 +45,16 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
             }
             else
             {
-                backplane.Local.Results.Add(call.InvocationId!, new PendingResult(connection, type, Caller: null, answer.SetResult));
+                backplane.Local.Results.Add(
+                    call.InvocationId!,
+                    new PendingResult(connection, type, Caller: null, answer.SetResult)
+                );
                 backplane.Local.Enqueue(connection, payload);
             }
         }
         connection.Queue.Flush();
-        return await answer.Task.ConfigureAwait(false) ?? throw new IOException($"Connection '{connection.Id}' disconnected.");
+        return await answer.Task.ConfigureAwait(false)
+            ?? throw new IOException($"Connection '{connection.Id}' disconnected.");
     }
 
     private Task<CompletionMessage> AskRemote(string connectionId, InvocationMessage call, Type type)
@@ -54,18 +62,20 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
         var invoke = new Notice.Invoke(call.InvocationId!, hub, connectionId, serializer.Serialize(call));
         lock (backplane.Node.Gate)
         {
-            var owner = backplane.Mesh.OwnerOf(hub, connectionId) ?? throw new IOException($"Connection '{connectionId}' does not exist.");
+            var owner = backplane.Mesh.OwnerOf(hub, connectionId)
+                ?? throw new IOException($"Connection '{connectionId}' does not exist.");
             backplane.Mesh.ExpectRoom(owner, backplane.Node.Now);
             return CompletionOfAsync(backplane.Calls.CallAsync(owner, invoke.Call, invoke), owner.Name);
         }
 
-        async Task<CompletionMessage> CompletionOfAsync(Task<Notice.Reply?> reply, string node) => await reply.ConfigureAwait(false) switch
-        {
-            null => throw new IOException($"Connection '{connectionId}' disconnected: its node {node} is gone."),
-            { Failure: { } failure } => throw new IOException(failure),
-            { Completion: { } completion } => Parse(completion, type),
-            _ => throw new HubException("Connection disconnected."),
-        };
+        async Task<CompletionMessage> CompletionOfAsync(Task<Notice.Reply?> reply, string node) =>
+            await reply.ConfigureAwait(false) switch
+            {
+                null => throw new IOException($"Connection '{connectionId}' disconnected: its node {node} is gone."),
+                { Failure: { } failure } => throw new IOException(failure),
+                { Completion: { } completion } => Parse(completion, type),
+                _ => throw new HubException("Connection disconnected."),
+            };
     }
 
     private CompletionMessage Parse(Payload completion, Type type)
@@ -74,8 +84,11 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
         Exception? cause = null;
         try
         {
-            if (serializer.ProtocolOf(completion).TryParseMessage(ref bytes, new ResultBinder(type), out var message)
-                && message is CompletionMessage parsed) return parsed;
+            if (
+                serializer.ProtocolOf(completion).TryParseMessage(ref bytes, new ResultBinder(type), out var message)
+                && message is CompletionMessage parsed
+            )
+                return parsed;
         }
         catch (Exception failure)
         {

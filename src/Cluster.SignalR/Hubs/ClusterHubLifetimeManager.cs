@@ -16,10 +16,17 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
     private readonly ClientInvoker _invoker;
 
     public ClusterHubLifetimeManager(
-        Backplane backplane, IHubProtocolResolver resolver, IOptions<HubOptions> allHubs, IOptions<HubOptions<THub>> thisHub)
+        Backplane backplane,
+        IHubProtocolResolver resolver,
+        IOptions<HubOptions> allHubs,
+        IOptions<HubOptions<THub>> thisHub
+    )
     {
         var names = (thisHub.Value.SupportedProtocols ?? allHubs.Value.SupportedProtocols)?.ToList();
-        IHubProtocol[] protocols = [.. resolver.AllProtocols.Where(protocol => resolver.GetProtocol(protocol.Name, names) is not null)];
+        IHubProtocol[] protocols =
+        [
+            .. resolver.AllProtocols.Where(protocol => resolver.GetProtocol(protocol.Name, names) is not null),
+        ];
         _backplane = backplane;
         _serializer = new HubSerializer(protocols, backplane.Node.Options.MaxMessageBytes);
         _invoker = new ClientInvoker(backplane, _hub, _serializer);
@@ -39,62 +46,122 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
 
     public override Task OnDisconnectedAsync(HubConnectionContext connection)
     {
-        if (FindLocal(connection.ConnectionId) is { } known) Remove(known);
+        if (FindLocal(connection.ConnectionId) is { } known)
+            Remove(known);
         return Task.CompletedTask;
     }
 
-    public override Task AddToGroupAsync(string connectionId, string groupName, CancellationToken cancellationToken = default) =>
-        SetGroupAsync(connectionId, groupName, isMember: true, cancellationToken);
+    public override Task AddToGroupAsync(
+        string connectionId,
+        string groupName,
+        CancellationToken cancellationToken = default
+    ) => SetGroupAsync(connectionId, groupName, isMember: true, cancellationToken);
 
-    public override Task RemoveFromGroupAsync(string connectionId, string groupName, CancellationToken cancellationToken = default) =>
-        SetGroupAsync(connectionId, groupName, isMember: false, cancellationToken);
+    public override Task RemoveFromGroupAsync(
+        string connectionId,
+        string groupName,
+        CancellationToken cancellationToken = default
+    ) => SetGroupAsync(connectionId, groupName, isMember: false, cancellationToken);
 
-    public override Task SendAllAsync(string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendAsync(new(_hub, TargetKind.All, []), methodName, args, cancellationToken);
+    public override Task SendAllAsync(
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendAsync(new(_hub, TargetKind.All, []), methodName, args, cancellationToken);
 
     public override Task SendAllExceptAsync(
-        string methodName, object?[] args, IReadOnlyList<string> excludedConnectionIds, CancellationToken cancellationToken = default) =>
-        SendAsync(new(_hub, TargetKind.All, []) { Except = SetOf(excludedConnectionIds) }, methodName, args, cancellationToken);
+        string methodName,
+        object?[] args,
+        IReadOnlyList<string> excludedConnectionIds,
+        CancellationToken cancellationToken = default
+    ) =>
+        SendAsync(
+            new(_hub, TargetKind.All, []) { Except = SetOf(excludedConnectionIds) },
+            methodName,
+            args,
+            cancellationToken
+        );
 
-    public override Task SendGroupAsync(string groupName, string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendAsync(GroupOf(groupName), methodName, args, cancellationToken);
+    public override Task SendGroupAsync(
+        string groupName,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendAsync(GroupOf(groupName), methodName, args, cancellationToken);
 
     public override Task SendGroupExceptAsync(
-        string groupName, string methodName, object?[] args, IReadOnlyList<string> excludedConnectionIds,
-        CancellationToken cancellationToken = default) =>
-        SendAsync(GroupOf(groupName) with { Except = SetOf(excludedConnectionIds) }, methodName, args, cancellationToken);
+        string groupName,
+        string methodName,
+        object?[] args,
+        IReadOnlyList<string> excludedConnectionIds,
+        CancellationToken cancellationToken = default
+    ) =>
+        SendAsync(
+            GroupOf(groupName) with
+            {
+                Except = SetOf(excludedConnectionIds),
+            },
+            methodName,
+            args,
+            cancellationToken
+        );
 
     public override Task SendGroupsAsync(
-        IReadOnlyList<string> groupNames, string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendAsync(new(_hub, TargetKind.Groups, [.. groupNames.OfType<string>()]), methodName, args, cancellationToken);
+        IReadOnlyList<string> groupNames,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendAsync(new(_hub, TargetKind.Groups, [.. groupNames.OfType<string>()]), methodName, args, cancellationToken);
 
-    public override Task SendUserAsync(string userId, string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendUsersAsync([userId], methodName, args, cancellationToken);
+    public override Task SendUserAsync(
+        string userId,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendUsersAsync([userId], methodName, args, cancellationToken);
 
     public override Task SendUsersAsync(
-        IReadOnlyList<string> userIds, string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendAsync(new(_hub, TargetKind.Users, [.. SetOf(userIds)]), methodName, args, cancellationToken);
+        IReadOnlyList<string> userIds,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendAsync(new(_hub, TargetKind.Users, [.. SetOf(userIds)]), methodName, args, cancellationToken);
 
     public override Task SendConnectionsAsync(
-        IReadOnlyList<string> connectionIds, string methodName, object?[] args, CancellationToken cancellationToken = default) =>
-        SendAsync(new(_hub, TargetKind.Connections, [.. SetOf(connectionIds)]), methodName, args, cancellationToken);
+        IReadOnlyList<string> connectionIds,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    ) => SendAsync(new(_hub, TargetKind.Connections, [.. SetOf(connectionIds)]), methodName, args, cancellationToken);
 
     /// <summary>As without a backplane, a sender waits for a single client of this node. Blazor Server sends all its output this way.</summary>
-    public override Task SendConnectionAsync(string connectionId, string methodName, object?[] args, CancellationToken cancellationToken = default)
+    public override Task SendConnectionAsync(
+        string connectionId,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(connectionId);
         if (cancellationToken.IsCancellationRequested || FindLocal(connectionId) is not { Queue: { } queue } connection)
             return SendAsync(Target.Connection(_hub, connectionId), methodName, args, cancellationToken);
 
         var payload = HubSerializer.Serialize(new InvocationMessage(methodName, args), queue.Protocol);
-        lock (Gate) Local.Enqueue(connection, payload);
+        lock (Gate)
+            Local.Enqueue(connection, payload);
         return queue.FlushAsync().WaitAsync(cancellationToken);
     }
 
-    public override async Task<T> InvokeConnectionAsync<T>(string connectionId, string methodName, object?[] args, CancellationToken cancellationToken)
+    public override async Task<T> InvokeConnectionAsync<T>(
+        string connectionId,
+        string methodName,
+        object?[] args,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(connectionId);
-        if (!_backplane.Readiness.IsReady) await _backplane.Readiness.WaitAsync(cancellationToken).ConfigureAwait(false);
+        if (!_backplane.Readiness.IsReady)
+            await _backplane.Readiness.WaitAsync(cancellationToken).ConfigureAwait(false);
         return await _invoker.InvokeAsync<T>(connectionId, methodName, args, cancellationToken).ConfigureAwait(false);
     }
 
@@ -104,7 +171,9 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         lock (Gate)
         {
             if (Local.Results.Find(result.InvocationId!) is { Connection.Id: var asked } && asked != connectionId)
-                throw new InvalidOperationException($"Connection ID '{connectionId}' is not valid for invocation ID '{result.InvocationId}'.");
+                throw new InvalidOperationException(
+                    $"Connection ID '{connectionId}' is not valid for invocation ID '{result.InvocationId}'."
+                );
             pending = Local.Results.Take(result.InvocationId!);
         }
         pending?.Complete(result);
@@ -113,30 +182,37 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
 
     public override bool TryGetReturnType(string invocationId, [NotNullWhen(true)] out Type? type)
     {
-        lock (Gate) type = Local.Results.Find(invocationId)?.Type;
+        lock (Gate)
+            type = Local.Results.Find(invocationId)?.Type;
         return type is not null;
     }
 
     /// <summary>SignalR may abort a connection on two threads, and then runs <c>OnDisconnectedAsync</c> before the abort's callbacks have ended.</summary>
     public void RemoveCallerIfAborted()
     {
-        if (_caller.Value is { Queue.IsAborted: true } ended) Remove(ended);
+        if (_caller.Value is { Queue.IsAborted: true } ended)
+            Remove(ended);
     }
 
     private static HashSet<string> SetOf(IReadOnlyList<string> names) => [.. names.OfType<string>()];
 
-    private Target GroupOf(string groupName) => new(_hub, TargetKind.Groups, [groupName ?? throw new ArgumentNullException(nameof(groupName))]);
+    private Target GroupOf(string groupName) =>
+        new(_hub, TargetKind.Groups, [groupName ?? throw new ArgumentNullException(nameof(groupName))]);
 
     private Connection? FindLocal(string id)
     {
-        lock (Gate) return Local.Table[_hub].Find(id);
+        lock (Gate)
+            return Local.Table[_hub].Find(id);
     }
 
     private async Task AddAsync(Connection connection, CancellationToken aborted)
     {
         await _backplane.Readiness.WaitAsync(aborted).ConfigureAwait(false);
         Task published;
-        lock (Gate) published = _backplane.IsLeaving ? throw new InvalidOperationException(Readiness.Stopped) : Local.AddAsync(connection);
+        lock (Gate)
+            published = _backplane.IsLeaving
+                ? throw new InvalidOperationException(Readiness.Stopped)
+                : Local.AddAsync(connection);
         // SignalR aborts a connection before the hub's OnDisconnectedAsync, which thus finds it gone from the directory.
         aborted.UnsafeRegister(_ => Remove(connection), null);
         await published.ConfigureAwait(false);
@@ -164,7 +240,8 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
             Local.Deliver(message, here);
         }
         await here.CompleteAsync(isLocalOnly: elsewhere is null).ConfigureAwait(false);
-        if (elsewhere is not null) await elsewhere.WaitAsync(cancel).ConfigureAwait(false);
+        if (elsewhere is not null)
+            await elsewhere.WaitAsync(cancel).ConfigureAwait(false);
     }
 
     private async Task SetGroupAsync(string connectionId, string groupName, bool isMember, CancellationToken cancel)
@@ -177,8 +254,13 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         {
             done = Local.Table[_hub].Find(connectionId) is { } own
                 ? Local.SetGroupAsync(own, groupName, isMember)
-                : _backplane.Calls.CallOwnersAsync(
-                    Target.Connection(_hub, connectionId), call => new Notice.SetGroup(call, _hub, connectionId, groupName, isMember));
+                : _backplane.Calls.CallOwnersAsync(Target.Connection(_hub, connectionId), call => new Notice.SetGroup(
+                    call,
+                    _hub,
+                    connectionId,
+                    groupName,
+                    isMember
+                ));
         }
         await done.WaitAsync(cancel).ConfigureAwait(false);
     }

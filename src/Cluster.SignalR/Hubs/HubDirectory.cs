@@ -10,10 +10,16 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
 {
     private readonly long _hub = HubKey<THub>.Value;
 
-    private IEnumerable<HubTable> Tables => backplane.Mesh.Peers.Select(peer => peer.Table[_hub]).Append(backplane.Local.Table[_hub]);
+    private IEnumerable<HubTable> Tables =>
+        backplane.Mesh.Peers.Select(peer => peer.Table[_hub]).Append(backplane.Local.Table[_hub]);
 
-    public async Task<IReadOnlyList<HubClient>> ConnectionsAsync(string? group = null, CancellationToken cancel = default) =>
-        (await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).ConvertAll(connection => connection.Describe());
+    public async Task<IReadOnlyList<HubClient>> ConnectionsAsync(
+        string? group = null,
+        CancellationToken cancel = default
+    ) =>
+        (await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).ConvertAll(connection =>
+            connection.Describe()
+        );
 
     public Task<int> CountConnectionsAsync(string? group = null, CancellationToken cancel = default) =>
         ReadAsync(() => Tables.Sum(table => table.In(group).Count), cancel);
@@ -30,17 +36,23 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         return ReadAsync(() => Tables.Any(table => table.HasUser(userId)), cancel);
     }
 
-    public async IAsyncEnumerable<HubChange> WatchAsync(string? group = null, [EnumeratorCancellation] CancellationToken cancel = default)
+    public async IAsyncEnumerable<HubChange> WatchAsync(
+        string? group = null,
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
     {
         var (present, changes) = await ReadAsync(() => BeginWatch(group), cancel).ConfigureAwait(false);
         try
         {
-            foreach (var connection in present) yield return new HubChange(connection.Describe(), HasJoined: true);
-            await foreach (var change in changes.Reader.ReadAllAsync(cancel).ConfigureAwait(false)) yield return change;
+            foreach (var connection in present)
+                yield return new HubChange(connection.Describe(), HasJoined: true);
+            await foreach (var change in changes.Reader.ReadAllAsync(cancel).ConfigureAwait(false))
+                yield return change;
         }
         finally
         {
-            lock (backplane.Node.Gate) backplane.Watchers.Remove(_hub, group, changes);
+            lock (backplane.Node.Gate)
+                backplane.Watchers.Remove(_hub, group, changes);
         }
     }
 
@@ -63,13 +75,16 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
     private List<Connection> In(string? group) => [.. Tables.SelectMany(table => table.In(group))];
 
     private (List<Connection> Present, Channel<HubChange> Changes) BeginWatch(string? group) =>
-        backplane.Readiness.IsReady ? (In(group), backplane.Watchers.Add(_hub, group)) : throw new IOException(Readiness.Stopped);
+        backplane.Readiness.IsReady
+            ? (In(group), backplane.Watchers.Add(_hub, group))
+            : throw new IOException(Readiness.Stopped);
 
     private async Task<T> ReadAsync<T>(Func<T> read, CancellationToken cancel)
     {
         await backplane.Readiness.WaitAsync(cancel).ConfigureAwait(false);
         (manager as ClusterHubLifetimeManager<THub>)?.RemoveCallerIfAborted();
-        lock (backplane.Node.Gate) return read();
+        lock (backplane.Node.Gate)
+            return read();
     }
 
     private async Task CloseAsync(Target target, string? reason, CancellationToken cancel)

@@ -7,6 +7,7 @@ namespace ActorCluster.SignalR;
 /// <summary>Names a hub between nodes, by a hash of its class's namespace and name.</summary>
 internal static class HubKey<THub>
 {
-    public static readonly long Value =
-        BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(typeof(THub).ToString())));
+    public static readonly long Value = BinaryPrimitives.ReadInt64LittleEndian(
+        SHA256.HashData(Encoding.UTF8.GetBytes(typeof(THub).ToString()))
+    );
 }

@@ -13,15 +13,18 @@ internal sealed class HubSerializer(IHubProtocol[] protocols, int bytesMax)
         for (var i = 0; i < forms.Length; i++)
         {
             forms[i] = Serialize(message, protocols[i]);
-            if (forms[i].Bytes.Length <= bytesMax) continue;
+            if (forms[i].Bytes.Length <= bytesMax)
+                continue;
             throw new ArgumentException(
-                $"The message '{message.Target}' was sent to nobody: it has {forms[i].Bytes.Length} bytes as {protocols[i].Name}, " +
-                $"and {nameof(ClusterBackplaneOptions.MaxMessageBytes)} is {bytesMax}. Send less at once, or raise that option.");
+                $"The message '{message.Target}' was sent to nobody: it has {forms[i].Bytes.Length} bytes as {protocols[i].Name}, "
+                    + $"and {nameof(ClusterBackplaneOptions.MaxMessageBytes)} is {bytesMax}. Send less at once, or raise that option."
+            );
         }
         return forms;
     }
 
-    public static Payload Serialize(InvocationMessage message, IHubProtocol protocol) => new(protocol.Name, protocol.GetMessageBytes(message));
+    public static Payload Serialize(InvocationMessage message, IHubProtocol protocol) =>
+        new(protocol.Name, protocol.GetMessageBytes(message));
 
     public IHubProtocol ProtocolOf(Payload payload) => protocols.First(protocol => protocol.Name == payload.Protocol);
 }

@@ -11,15 +11,23 @@ namespace ActorCluster.SignalR;
 /// client would believe that it is connected, and miss all that is sent until then. A hub with another lifetime manager does not wait.
 /// </summary>
 internal sealed class JoinedConnectionHandler<THub>(
-    Backplane backplane, HubLifetimeManager<THub> lifetimeManager, IHubProtocolResolver protocols, IOptions<HubOptions> allHubs,
-    IOptions<HubOptions<THub>> thisHub, ILoggerFactory loggers, IUserIdProvider userIds, IServiceScopeFactory scopes)
-    : HubConnectionHandler<THub>(lifetimeManager, protocols, allHubs, thisHub, loggers, userIds, scopes)
+    Backplane backplane,
+    HubLifetimeManager<THub> lifetimeManager,
+    IHubProtocolResolver protocols,
+    IOptions<HubOptions> allHubs,
+    IOptions<HubOptions<THub>> thisHub,
+    ILoggerFactory loggers,
+    IUserIdProvider userIds,
+    IServiceScopeFactory scopes
+) : HubConnectionHandler<THub>(lifetimeManager, protocols, allHubs, thisHub, loggers, userIds, scopes)
     where THub : Hub
 {
     private readonly bool _isLocal = lifetimeManager is not ClusterHubLifetimeManager<THub>;
 
     public override Task OnConnectedAsync(ConnectionContext connection) =>
-        _isLocal || backplane.Readiness.IsDecided ? base.OnConnectedAsync(connection) : ServeOnceJoinedAsync(connection);
+        _isLocal || backplane.Readiness.IsDecided
+            ? base.OnConnectedAsync(connection)
+            : ServeOnceJoinedAsync(connection);
 
     private async Task ServeOnceJoinedAsync(ConnectionContext connection)
     {

@@ -24,13 +24,16 @@ internal sealed class Inbox
     /// <summary>Takes the bytes that continue the stream, and ignores repeated ones and those after a gap.</summary>
     public void Accept(long offset, ReadOnlySpan<byte> data)
     {
-        if (offset > Received || offset + data.Length <= Received) return;
+        if (offset > Received || offset + data.Length <= Received)
+            return;
         var fresh = data[(int)(Received - offset)..];
         var unread = _buffer.AsSpan(_from.._to);
         var needed = unread.Length + fresh.Length;
         var resizes = needed > _buffer.Length || _buffer.Length > Math.Max(KeptBytes, 4L * needed);
-        if (resizes) _buffer = new byte[2 * needed];
-        if (resizes || _from > 0) unread.CopyTo(_buffer);
+        if (resizes)
+            _buffer = new byte[2 * needed];
+        if (resizes || _from > 0)
+            unread.CopyTo(_buffer);
         fresh.CopyTo(_buffer.AsSpan(unread.Length));
         _from = 0;
         _to = needed;
@@ -42,7 +45,8 @@ internal sealed class Inbox
     {
         entry = default;
         var unread = _buffer.AsSpan(_from.._to);
-        if (!BinaryPrimitives.TryReadUInt32LittleEndian(unread, out var length) || length > unread.Length - sizeof(int)) return false;
+        if (!BinaryPrimitives.TryReadUInt32LittleEndian(unread, out var length) || length > unread.Length - sizeof(int))
+            return false;
         entry = unread.Slice(sizeof(int), (int)length);
         _from += sizeof(int) + (int)length;
         return true;

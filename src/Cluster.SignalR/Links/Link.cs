@@ -51,12 +51,15 @@ internal sealed class Link(long self, long peer)
 
     public void Write(ReadOnlySpan<byte> entry)
     {
-        if (!IsSuspended) _out.Write(entry);
+        if (!IsSuspended)
+            _out.Write(entry);
     }
 
     /// <summary>Completes when the peer has applied the entry that was just written, or cannot hold a lease from before it.</summary>
     public Task SettledAsync(TimeSpan now) =>
-        now - _heardAt >= Lease ? Task.CompletedTask : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _heardAt + Lease);
+        now - _heardAt >= Lease
+            ? Task.CompletedTask
+            : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _heardAt + Lease);
 
     public void Suspend()
     {
@@ -84,14 +87,17 @@ internal sealed class Link(long self, long peer)
     /// <returns>True if the peer has dropped entries, and begins its stream again.</returns>
     public bool Receive(Frame frame, TimeSpan now)
     {
-        if (frame.Ping <= _peerPing) return false; // It was overtaken, which is the same as lost.
+        if (frame.Ping <= _peerPing)
+            return false; // It was overtaken, which is the same as lost.
         _peerPing = frame.Ping;
         _heardAt = now;
-        if (frame.Echo > 0) _echoedAt = new TimeSpan(frame.Echo);
+        if (frame.Echo > 0)
+            _echoedAt = new TimeSpan(frame.Echo);
         TakeAcknowledgement(frame);
 
         var isRestart = frame.Start > _in.Start;
-        if (isRestart) _in.Restart(frame.Start);
+        if (isRestart)
+            _in.Restart(frame.Start);
         _in.Accept(frame.Offset, frame.Data.Span);
         var hadGap = _hasGap;
         _hasGap = frame.Offset > _in.Received;
@@ -108,7 +114,8 @@ internal sealed class Link(long self, long peer)
         var isHeard = now - _heardAt < Lease;
         while (isHeard && _out.Sent < _out.End && _out.Sent - _out.Acknowledged < WindowBytes)
             frames.Add(NextFrame(now, _out.Sent, _out.TakeUnsent()));
-        if (_isFrameDue) frames.Add(NextFrame(now, _out.Sent, default));
+        if (_isFrameDue)
+            frames.Add(NextFrame(now, _out.Sent, default));
     }
 
     private void TakeAcknowledgement(Frame frame)
@@ -116,7 +123,8 @@ internal sealed class Link(long self, long peer)
         _out.Acknowledge(frame.Received);
         _waiters.Release(frame.Received);
         // A gap that was seen before the last repetition is being repaired already.
-        if (!frame.HasGap || frame.Echo <= _rewoundAt) return;
+        if (!frame.HasGap || frame.Echo <= _rewoundAt)
+            return;
         _out.Rewind();
         _rewoundAt = _ping;
     }
@@ -131,7 +139,8 @@ internal sealed class Link(long self, long peer)
         }
         if (frame.Echo > 0 && frame.End != Frame.Suspended && (_nextLease is null || frame.End <= _in.Received))
             _nextLease = (frame.End, new TimeSpan(frame.Echo));
-        if (_nextLease is not { } offer || offer.End > _in.Received) return;
+        if (_nextLease is not { } offer || offer.End > _in.Received)
+            return;
         _leaseFrom = offer.From;
         _nextLease = null;
     }

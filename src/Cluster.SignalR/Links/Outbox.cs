@@ -30,7 +30,8 @@ internal sealed class Outbox
     /// <summary>The next bytes for one frame; empty if all are sent.</summary>
     public ReadOnlyMemory<byte> TakeUnsent()
     {
-        if (Sent == End) return default;
+        if (Sent == End)
+            return default;
         var (segment, at) = Math.DivRem(Sent - _firstSegmentAt, SegmentBytes);
         var length = Math.Min(End - Sent, SegmentBytes - at);
         Sent += length;
@@ -67,7 +68,8 @@ internal sealed class Outbox
         while (!bytes.IsEmpty)
         {
             var at = (int)((End - _firstSegmentAt) % SegmentBytes);
-            if (at == 0) _segments.Add(GC.AllocateUninitializedArray<byte>(SegmentBytes));
+            if (at == 0)
+                _segments.Add(GC.AllocateUninitializedArray<byte>(SegmentBytes));
             var length = Math.Min(bytes.Length, SegmentBytes - at);
             bytes[..length].CopyTo(_segments[^1].AsSpan(at));
             bytes = bytes[length..];

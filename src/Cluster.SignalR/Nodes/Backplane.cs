@@ -46,16 +46,21 @@ internal sealed class Backplane
     {
         lock (Node.Gate)
         {
-            var peer = new Peer(uid, name, new Link(self, uid), new NodeTable(Watchers), send) { IsLatecomer = Readiness.IsReady };
+            var peer = new Peer(uid, name, new Link(self, uid), new NodeTable(Watchers), send)
+            {
+                IsLatecomer = Readiness.IsReady,
+            };
             Mesh.Peers.Add(peer);
-            if (peer.IsLatecomer) Mesh.Post(peer, new Notice.Serving());
+            if (peer.IsLatecomer)
+                Mesh.Post(peer, new Notice.Serving());
             Mesh.Introduce(peer, Local.Table);
         }
     }
 
     public bool IsEstablished(long uid)
     {
-        lock (Node.Gate) return Mesh.Find(uid) is { Link.IsEstablished: true };
+        lock (Node.Gate)
+            return Mesh.Find(uid) is { Link.IsEstablished: true };
     }
 
     public void RemovePeer(long uid)
@@ -64,7 +69,8 @@ internal sealed class Backplane
         int connections;
         lock (Node.Gate)
         {
-            if ((peer = Mesh.Find(uid)) is null) return;
+            if ((peer = Mesh.Find(uid)) is null)
+                return;
             connections = peer.Table.Count;
             Mesh.Peers.Remove(peer);
             peer.Link.Close();
@@ -79,7 +85,8 @@ internal sealed class Backplane
     {
         lock (Node.Gate)
         {
-            if (Mesh.Find(frame.From) is not { } peer) return;
+            if (Mesh.Find(frame.From) is not { } peer)
+                return;
             var now = Node.Now;
             if (peer.Link.Receive(frame, now))
             {
@@ -92,8 +99,10 @@ internal sealed class Backplane
                 peer.Link.Resume();
                 Mesh.Introduce(peer, Local.Table);
             }
-            while (peer.Link.TryRead(out var entry)) Apply(peer, entry);
-            if (peer.Link.HasFrames) Mesh.FlushSoon();
+            while (peer.Link.TryRead(out var entry))
+                Apply(peer, entry);
+            if (peer.Link.HasFrames)
+                Mesh.FlushSoon();
         }
     }
 
@@ -105,9 +114,11 @@ internal sealed class Backplane
             foreach (var peer in Mesh.Peers)
             {
                 peer.Link.Tick(now);
-                if (Calls.IsGivenUp(peer, now)) Calls.Fail(peer);
+                if (Calls.IsGivenUp(peer, now))
+                    Calls.Fail(peer);
             }
-            if (Mesh.Peers.Count > 0) Mesh.FlushSoon();
+            if (Mesh.Peers.Count > 0)
+                Mesh.FlushSoon();
         }
     }
 
@@ -117,7 +128,8 @@ internal sealed class Backplane
         await CloseClientsAsync().ConfigureAwait(false);
         Task settled;
         // Any entry makes the peers acknowledge at once, and this one changes nothing.
-        lock (Node.Gate) settled = Mesh.PublishAsync(new Notice.Cancel(""));
+        lock (Node.Gate)
+            settled = Mesh.PublishAsync(new Notice.Cancel(""));
         await settled.WaitAsync(s_drainWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
@@ -152,8 +164,10 @@ internal sealed class Backplane
         try
         {
             var notice = NoticeReader.Decode(entry);
-            if (notice is Notice.Serving && peer.IsLatecomer) Missed(peer, cause: null);
-            else if (notice is not null) _handler.Apply(peer, notice);
+            if (notice is Notice.Serving && peer.IsLatecomer)
+                Missed(peer, cause: null);
+            else if (notice is not null)
+                _handler.Apply(peer, notice);
         }
         catch (InvalidDataException cause)
         {

@@ -20,7 +20,8 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
 
     public Task RemoveAsync(Connection connection)
     {
-        if (!Table[connection.Hub].Remove(connection)) return Task.CompletedTask;
+        if (!Table[connection.Hub].Remove(connection))
+            return Task.CompletedTask;
         Results.Disconnected(connection);
         return mesh.PublishAsync(new Notice.Disconnected(connection.Hub, connection.Id));
     }
@@ -36,7 +37,8 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     /// <param name="sender">Null for a message from another node.</param>
     public void Deliver(Notice.Send message, Delivery? sender = null)
     {
-        if (!Table[message.Target.Hub].Select(message.Target, _selected)) return;
+        if (!Table[message.Target.Hub].Select(message.Target, _selected))
+            return;
         _delay.CountMessage(node.Now);
         var isQuiet = _delay.Current == TimeSpan.Zero;
         foreach (var connection in _selected)
@@ -47,7 +49,8 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
                 continue;
             }
             var mustFlush = Enqueue(connection, payload);
-            if (sender?.Takes(connection.Queue, isQuiet) != true && mustFlush) Flusher.Add(connection.Queue);
+            if (sender?.Takes(connection.Queue, isQuiet) != true && mustFlush)
+                Flusher.Add(connection.Queue);
         }
         _selected.Clear();
     }
@@ -56,8 +59,10 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     /// <returns>True if the caller must have the queue flushed.</returns>
     public bool Enqueue(Connection connection, Payload payload)
     {
-        if (connection.IsClosing) return false;
-        if (connection.Queue!.Backlog <= node.Options.MaxClientBacklogBytes) return connection.Queue.Add(payload);
+        if (connection.IsClosing)
+            return false;
+        if (connection.Queue!.Backlog <= node.Options.MaxClientBacklogBytes)
+            return connection.Queue.Add(payload);
         CloseAsSlow(connection);
         return false;
     }
@@ -84,14 +89,20 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     private void CloseForProtocol(Connection connection, string protocol)
     {
         node.LogLater(log => log.ProtocolMissing(connection.Id, protocol));
-        _ = CloseAsync(connection, $"A server cannot send messages in the protocol '{protocol}'.", allowReconnect: true);
+        _ = CloseAsync(
+            connection,
+            $"A server cannot send messages in the protocol '{protocol}'.",
+            allowReconnect: true
+        );
     }
 
-    private Task CloseAsync(Connection connection, string? reason, bool allowReconnect) => Close(connection, reason, allowReconnect).Removed;
+    private Task CloseAsync(Connection connection, string? reason, bool allowReconnect) =>
+        Close(connection, reason, allowReconnect).Removed;
 
     private (Task Removed, Task Told) Close(Connection connection, string? reason, bool allowReconnect)
     {
-        if (connection.IsClosing) return (Task.CompletedTask, Task.CompletedTask);
+        if (connection.IsClosing)
+            return (Task.CompletedTask, Task.CompletedTask);
         connection.IsClosing = true;
         return (RemoveAsync(connection), connection.Queue!.CloseAsync(reason, allowReconnect));
     }

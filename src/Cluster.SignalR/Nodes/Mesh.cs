@@ -15,17 +15,20 @@ internal sealed class Mesh(NodeContext node) : IFlushable
     public Peer? Find(long uid)
     {
         foreach (var peer in Peers)
-            if (peer.Uid == uid) return peer;
+            if (peer.Uid == uid)
+                return peer;
         return null;
     }
 
     /// <summary>The node that has a connection; null if none is known to.</summary>
-    public Peer? OwnerOf(long hub, string connection) => Peers.Find(peer => peer.Table[hub].Find(connection) is not null);
+    public Peer? OwnerOf(long hub, string connection) =>
+        Peers.Find(peer => peer.Table[hub].Find(connection) is not null);
 
     /// <summary>Begins a peer's stream with this node's connections.</summary>
     public void Introduce(Peer peer, NodeTable local)
     {
-        foreach (var notice in local.Snapshot()) peer.Link.Write(_writer.Encode(notice));
+        foreach (var notice in local.Snapshot())
+            peer.Link.Write(_writer.Encode(notice));
         peer.SnapshotBytes = peer.Link.Backlog;
         FlushSoon();
     }
@@ -55,18 +58,21 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         _recipients.Clear();
         foreach (var peer in Peers)
         {
-            if (!peer.MayHave(message.Target, now)) continue;
+            if (!peer.MayHave(message.Target, now))
+                continue;
             ExpectRoom(peer, now);
             _recipients.Add(peer);
         }
-        if (_recipients.Count == 0) return null;
+        if (_recipients.Count == 0)
+            return null;
 
         var entry = _writer.Encode(message);
         List<Task>? behind = null;
         foreach (var peer in _recipients)
         {
             Write(peer, entry, now);
-            if (peer.Link.Backlog > Link.WindowBytes && peer.Link.IsResponsive(now)) (behind ??= []).Add(peer.Link.SettledAsync(now));
+            if (peer.Link.Backlog > Link.WindowBytes && peer.Link.IsResponsive(now))
+                (behind ??= []).Add(peer.Link.SettledAsync(now));
         }
         _recipients.Clear();
         return behind is null ? Task.CompletedTask : Task.WhenAll(behind);
@@ -75,15 +81,18 @@ internal sealed class Mesh(NodeContext node) : IFlushable
     /// <exception cref="IOException">The node answers, and has a full backlog.</exception>
     public void ExpectRoom(Peer peer, TimeSpan now)
     {
-        if (!IsFull(peer) || !peer.Link.IsResponsive(now)) return;
+        if (!IsFull(peer) || !peer.Link.IsResponsive(now))
+            return;
         throw new IOException(
-            $"The message was sent to nobody: more than {node.Options.MaxNodeBacklogBytes} bytes wait for node {peer.Name}. " +
-            $"Await each send, or raise {nameof(ClusterBackplaneOptions.MaxNodeBacklogBytes)}.");
+            $"The message was sent to nobody: more than {node.Options.MaxNodeBacklogBytes} bytes wait for node {peer.Name}. "
+                + $"Await each send, or raise {nameof(ClusterBackplaneOptions.MaxNodeBacklogBytes)}."
+        );
     }
 
     public void FlushSoon()
     {
-        if (_isFlushDue) return;
+        if (_isFlushDue)
+            return;
         _isFlushDue = true;
         _flusher.Add(this);
     }
@@ -98,10 +107,12 @@ internal sealed class Mesh(NodeContext node) : IFlushable
             foreach (var peer in Peers)
             {
                 peer.Link.TakeFrames(now, _frames);
-                while (_addressees.Count < _frames.Count) _addressees.Add(peer);
+                while (_addressees.Count < _frames.Count)
+                    _addressees.Add(peer);
             }
         }
-        for (var i = 0; i < _frames.Count; i++) _addressees[i].Send(_frames[i]);
+        for (var i = 0; i < _frames.Count; i++)
+            _addressees[i].Send(_frames[i]);
         _frames.Clear();
         _addressees.Clear();
     }
@@ -114,7 +125,8 @@ internal sealed class Mesh(NodeContext node) : IFlushable
 
     private void Write(Peer peer, ReadOnlySpan<byte> entry, TimeSpan now)
     {
-        if (IsFull(peer) && !peer.Link.IsResponsive(now)) Suspend(peer);
+        if (IsFull(peer) && !peer.Link.IsResponsive(now))
+            Suspend(peer);
         peer.Link.Write(entry);
         FlushSoon();
     }

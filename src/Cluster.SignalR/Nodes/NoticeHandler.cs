@@ -23,7 +23,11 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
                 break;
             case Notice.SetGroup n:
                 var own = local.Table[n.Hub].Find(n.Connection);
-                _ = ReplyAfterAsync(own is null ? Task.CompletedTask : local.SetGroupAsync(own, n.Group, n.IsMember), from, n.Call);
+                _ = ReplyAfterAsync(
+                    own is null ? Task.CompletedTask : local.SetGroupAsync(own, n.Group, n.IsMember),
+                    from,
+                    n.Call
+                );
                 break;
             case Notice.Close n:
                 _ = ReplyAfterAsync(local.CloseAsync(n.Target, n.Reason), from, n.Call);
@@ -54,13 +58,15 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
         }
         else if (Payload.In(queue.ProtocolName, invoke.Forms) is not { } payload)
         {
-            var failure = $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. Add the same protocols on all nodes.";
+            var failure =
+                $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. Add the same protocols on all nodes.";
             Post(caller, new Notice.Reply(invoke.Call, Failure: failure));
         }
         else
         {
             local.Results.Add(invoke.Call, new PendingResult(connection, typeof(RawResult), caller, Forward));
-            if (local.Enqueue(connection, payload)) local.Flusher.Add(queue);
+            if (local.Enqueue(connection, payload))
+                local.Flusher.Add(queue);
 
             void Forward(CompletionMessage? result) => Post(caller, ReplyOf(invoke.Call, queue.Protocol, result));
         }
@@ -68,11 +74,16 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
 
     private Notice.Reply ReplyOf(string call, IHubProtocol protocol, CompletionMessage? result) =>
         result is null ? new(call)
-        : protocol.GetMessageBytes(result) is var bytes && bytes.Length <= node.Options.MaxMessageBytes ? new(call, new Payload(protocol.Name, bytes))
-        : new(call, Failure: $"The client's result has {bytes.Length} bytes, more than {nameof(node.Options.MaxMessageBytes)}.");
+        : protocol.GetMessageBytes(result) is var bytes && bytes.Length <= node.Options.MaxMessageBytes
+            ? new(call, new Payload(protocol.Name, bytes))
+        : new(
+            call,
+            Failure: $"The client's result has {bytes.Length} bytes, more than {nameof(node.Options.MaxMessageBytes)}."
+        );
 
     private void Post(Peer caller, Notice.Reply reply)
     {
-        lock (node.Gate) mesh.Post(caller, reply);
+        lock (node.Gate)
+            mesh.Post(caller, reply);
     }
 }

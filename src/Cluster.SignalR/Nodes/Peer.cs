@@ -15,5 +15,6 @@ internal sealed record Peer(long Uid, string Name, Link Link, NodeTable Table, A
     public long SnapshotBytes { get; set; }
 
     /// <summary>Without a lease, the copy may lack connections.</summary>
-    public bool MayHave(in Target target, TimeSpan now) => !Link.HasLease(now) || Table[target.Hub].Select(target, found: null);
+    public bool MayHave(in Target target, TimeSpan now) =>
+        !Link.HasLease(now) || Table[target.Hub].Select(target, found: null);
 }

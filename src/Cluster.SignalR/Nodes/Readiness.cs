@@ -39,7 +39,8 @@ internal sealed class Readiness(NodeContext node)
     {
         try
         {
-            if (Interlocked.Increment(ref _waiting) > WaitingMax) throw NotReady($"and {WaitingMax} calls are waiting for it");
+            if (Interlocked.Increment(ref _waiting) > WaitingMax)
+                throw NotReady($"and {WaitingMax} calls are waiting for it");
             await _decided.Task.WaitAsync(node.Options.Timeout, node.Time, cancel).ConfigureAwait(false);
         }
         catch (TimeoutException)
@@ -50,7 +51,8 @@ internal sealed class Readiness(NodeContext node)
         {
             Interlocked.Decrement(ref _waiting);
         }
-        if (_hasStopped) throw new InvalidOperationException(Stopped);
+        if (_hasStopped)
+            throw new InvalidOperationException(Stopped);
     }
 
     private InvalidOperationException NotReady(string when) =>

@@ -30,25 +30,30 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
         foreach (var peer in mesh.Peers.Where(peer => peer.MayHave(target, now)))
         {
             var id = NewId();
-            if (peer.Table[target.Hub].Select(target, found: null)) replies.Add(CallAsync(peer, id, callOf(id)));
-            else mesh.Post(peer, callOf(id));
+            if (peer.Table[target.Hub].Select(target, found: null))
+                replies.Add(CallAsync(peer, id, callOf(id)));
+            else
+                mesh.Post(peer, callOf(id));
         }
         return Task.WhenAll(replies);
     }
 
     public void Complete(Notice.Reply reply)
     {
-        if (_pending.Remove(reply.Call, out var call)) call.Reply.SetResult(reply);
+        if (_pending.Remove(reply.Call, out var call))
+            call.Reply.SetResult(reply);
     }
 
     public void Cancel(string id)
     {
-        if (_pending.Remove(id, out var call)) mesh.Post(call.Peer, new Notice.Cancel(id));
+        if (_pending.Remove(id, out var call))
+            mesh.Post(call.Peer, new Notice.Cancel(id));
     }
 
     public void Removed(Peer peer)
     {
-        foreach (var (_, reply) in Take(peer)) reply.SetResult(null);
+        foreach (var (_, reply) in Take(peer))
+            reply.SetResult(null);
     }
 
     /// <summary>Fails the calls to a node whose replies may never come.</summary>
@@ -69,8 +74,12 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
 
     private List<(string Id, TaskCompletionSource<Notice.Reply?> Reply)> Take(Peer peer)
     {
-        var taken = _pending.Where(call => call.Value.Peer.Uid == peer.Uid).Select(call => (call.Key, call.Value.Reply)).ToList();
-        foreach (var (id, _) in taken) _pending.Remove(id);
+        var taken = _pending
+            .Where(call => call.Value.Peer.Uid == peer.Uid)
+            .Select(call => (call.Key, call.Value.Reply))
+            .ToList();
+        foreach (var (id, _) in taken)
+            _pending.Remove(id);
         return taken;
     }
 }

@@ -28,7 +28,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
 
     private long Uid => _cluster.SelfUniqueAddress.Uid;
 
-    private IEnumerable<long> Unanswered => _members.Keys.Where(uid => !_peers.Contains(uid) && !_withoutBackplane.Contains(uid));
+    private IEnumerable<long> Unanswered =>
+        _members.Keys.Where(uid => !_peers.Contains(uid) && !_withoutBackplane.Contains(uid));
 
     protected override void PreStart()
     {
@@ -51,15 +52,21 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 Ask(++_ticks % AskAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
                 break;
             case ActorIdentity { MessageId: string knock, Subject: { } guardian }:
-                Context.ActorSelection(guardian.Path / Name).Tell(new Identify(long.Parse(knock, CultureInfo.InvariantCulture)));
+                Context
+                    .ActorSelection(guardian.Path / Name)
+                    .Tell(new Identify(long.Parse(knock, CultureInfo.InvariantCulture)));
                 break;
             case ActorIdentity { MessageId: long uid, Subject: var actor } when _members.ContainsKey(uid):
-                if (actor is null) _withoutBackplane.Add(uid);
-                else Link(uid, actor);
+                if (actor is null)
+                    _withoutBackplane.Add(uid);
+                else
+                    Link(uid, actor);
                 break;
             case ClusterEvent.IMemberEvent { Member: var member } when IsGone(member):
-                if (member.UniqueAddress == _cluster.SelfUniqueAddress) Context.Stop(Self);
-                else Forget(member.UniqueAddress.Uid);
+                if (member.UniqueAddress == _cluster.SelfUniqueAddress)
+                    Context.Stop(Self);
+                else
+                    Forget(member.UniqueAddress.Uid);
                 break;
             // One gossip gives several events, and this node's own may come before those of members that it must wait for.
             case ClusterEvent.IMemberEvent:
@@ -70,7 +77,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 Ask(Unanswered);
                 break;
         }
-        if (!_isReady) CheckReadiness();
+        if (!_isReady)
+            CheckReadiness();
     }
 
     private static bool IsGone(Member member) => member.Status is MemberStatus.Down or MemberStatus.Removed;
@@ -79,7 +87,8 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     {
         var self = state.Members.FirstOrDefault(member => member.UniqueAddress == _cluster.SelfUniqueAddress);
         _hasJoined = self is { Status: MemberStatus.Up or MemberStatus.WeaklyUp };
-        _members = state.Members.Where(member => member.UniqueAddress.Uid != Uid && !IsGone(member))
+        _members = state
+            .Members.Where(member => member.UniqueAddress.Uid != Uid && !IsGone(member))
             .ToDictionary(member => (long)member.UniqueAddress.Uid, member => member.Address);
     }
 
@@ -87,34 +96,43 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
     {
         _members.Remove(uid);
         _withoutBackplane.Remove(uid);
-        if (_peers.Remove(uid)) backplane.RemovePeer(uid);
+        if (_peers.Remove(uid))
+            backplane.RemovePeer(uid);
     }
 
     /// <summary>Akka.Remote itself answers "no such actor" for a node that it cannot reach, so the first question is for one that exists.</summary>
     private void Ask(IEnumerable<long> members)
     {
         foreach (var uid in members)
-            Context.ActorSelection(new RootActorPath(_members[uid]) / "system").Tell(new Identify(uid.ToString(CultureInfo.InvariantCulture)));
+            Context
+                .ActorSelection(new RootActorPath(_members[uid]) / "system")
+                .Tell(new Identify(uid.ToString(CultureInfo.InvariantCulture)));
     }
 
     /// <summary>A node that is no member yet sends again with its next tick.</summary>
     private void Link(long uid, IActorRef actor)
     {
-        if (!_members.TryGetValue(uid, out var address) || !_peers.Add(uid)) return;
+        if (!_members.TryGetValue(uid, out var address) || !_peers.Add(uid))
+            return;
         var self = Self;
         backplane.AddPeer(Uid, uid, address.ToString(), frame => actor.Tell(frame, self));
     }
 
     private void CheckReadiness()
     {
-        var awaited = Unanswered.Concat(_peers.Where(uid => !backplane.IsEstablished(uid))).Where(_members.ContainsKey).ToList();
+        var awaited = Unanswered
+            .Concat(_peers.Where(uid => !backplane.IsEstablished(uid)))
+            .Where(_members.ContainsKey)
+            .ToList();
         if (!_hasJoined)
         {
             backplane.Readiness.Explain("the node has not joined a cluster; check its seed nodes or its discovery");
         }
         else if (awaited.Count > 0)
         {
-            backplane.Readiness.Explain($"it waits for an answer from {string.Join(", ", awaited.Select(uid => _members[uid]))}");
+            backplane.Readiness.Explain(
+                $"it waits for an answer from {string.Join(", ", awaited.Select(uid => _members[uid]))}"
+            );
         }
         else
         {

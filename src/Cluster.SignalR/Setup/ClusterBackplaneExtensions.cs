@@ -21,20 +21,30 @@ public static class ClusterBackplaneExtensions
     /// <remarks>Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node.</remarks>
     /// <param name="signalR">The result of <c>AddSignalR()</c>.</param>
     /// <param name="configure">Changes the limits.</param>
-    public static ISignalRServerBuilder AddClusterBackplane(this ISignalRServerBuilder signalR, Action<ClusterBackplaneOptions>? configure = null)
+    public static ISignalRServerBuilder AddClusterBackplane(
+        this ISignalRServerBuilder signalR,
+        Action<ClusterBackplaneOptions>? configure = null
+    )
     {
         ArgumentNullException.ThrowIfNull(signalR);
         var services = signalR.Services;
-        if (configure is not null) services.Configure(configure);
-        services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<ClusterBackplaneOptions>, OptionsCheck>());
+        if (configure is not null)
+            services.Configure(configure);
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IValidateOptions<ClusterBackplaneOptions>, OptionsCheck>()
+        );
         // Leases need the real clock, whichever one the application has registered.
         services.TryAddSingleton(provider => new Backplane(
-            provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(), provider.GetRequiredService<ILoggerFactory>(), TimeProvider.System));
+            provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(),
+            provider.GetRequiredService<ILoggerFactory>(),
+            TimeProvider.System
+        ));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(ClusterHubLifetimeManager<>));
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(JoinedConnectionHandler<>));
         services.TryAddSingleton(typeof(IHubDirectory<>), typeof(HubDirectory<>));
         services.AddHostedService<StartCheck>();
-        if (typeof(CircuitOptions).Assembly.GetType(BlazorHub) is { } blazor) KeepLocal(services, blazor);
+        if (typeof(CircuitOptions).Assembly.GetType(BlazorHub) is { } blazor)
+            KeepLocal(services, blazor);
         return signalR;
     }
 
@@ -62,21 +72,34 @@ public static class ClusterBackplaneExtensions
 
     /// <summary>The container prefers a closed generic service to the open one, in whichever order they were added.</summary>
     private static void KeepLocal(IServiceCollection services, Type hub) =>
-        services.TryAddSingleton(typeof(HubLifetimeManager<>).MakeGenericType(hub), typeof(DefaultHubLifetimeManager<>).MakeGenericType(hub));
+        services.TryAddSingleton(
+            typeof(HubLifetimeManager<>).MakeGenericType(hub),
+            typeof(DefaultHubLifetimeManager<>).MakeGenericType(hub)
+        );
 
     private static void Start(ExtendedActorSystem system, IDependencyResolver resolver)
     {
         var backplane = resolver.GetService<Backplane>()
-            ?? throw new InvalidOperationException("WithClusterBackplane() needs SignalR: call AddSignalR().AddClusterBackplane().");
+            ?? throw new InvalidOperationException(
+                "WithClusterBackplane() needs SignalR: call AddSignalR().AddClusterBackplane()."
+            );
         if (system.Provider is not IClusterActorRefProvider)
-            throw new InvalidOperationException("WithClusterBackplane() needs a cluster: call WithClustering or WithClusterNode too.");
-        if (backplane.IsAttached) return;
+            throw new InvalidOperationException(
+                "WithClusterBackplane() needs a cluster: call WithClustering or WithClusterNode too."
+            );
+        if (backplane.IsAttached)
+            return;
         backplane.IsAttached = true;
-        system.SystemActorOf(Props.Create(() => new BackplaneActor(backplane)).WithDeploy(Deploy.Local), BackplaneActor.Name);
-        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, BackplaneActor.Name, async () =>
-        {
-            await backplane.LeaveAsync().ConfigureAwait(false);
-            return Done.Instance;
-        });
+        system.SystemActorOf(
+            Props.Create(() => new BackplaneActor(backplane)).WithDeploy(Deploy.Local),
+            BackplaneActor.Name
+        );
+        CoordinatedShutdown
+            .Get(system)
+            .AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, BackplaneActor.Name, async () =>
+            {
+                await backplane.LeaveAsync().ConfigureAwait(false);
+                return Done.Instance;
+            });
     }
 }

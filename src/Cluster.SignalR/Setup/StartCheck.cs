@@ -6,9 +6,12 @@ namespace ActorCluster.SignalR;
 /// <summary>Fails the start of an application whose hubs could only time out.</summary>
 internal sealed class StartCheck(Backplane backplane) : IHostedLifecycleService
 {
-    public Task StartedAsync(CancellationToken cancellationToken) => backplane.IsAttached
-        ? Task.CompletedTask
-        : throw new InvalidOperationException("AddClusterBackplane() needs an actor system: call WithClusterBackplane() inside AddAkka.");
+    public Task StartedAsync(CancellationToken cancellationToken) =>
+        backplane.IsAttached
+            ? Task.CompletedTask
+            : throw new InvalidOperationException(
+                "AddClusterBackplane() needs an actor system: call WithClusterBackplane() inside AddAkka."
+            );
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -12,24 +12,30 @@ internal sealed class HubTable(Watchers watchers)
     public bool HasUser(string user) => _users.ContainsKey(user);
 
     /// <param name="group">Null for all.</param>
-    public IReadOnlyCollection<Connection> In(string? group) => group is null ? _connections.Values : _groups.GetValueOrDefault(group) ?? None;
+    public IReadOnlyCollection<Connection> In(string? group) =>
+        group is null ? _connections.Values : _groups.GetValueOrDefault(group) ?? None;
 
     private static IReadOnlyCollection<Connection> None => [];
 
     public void Add(Connection connection)
     {
-        if (!_connections.TryAdd(connection.Id, connection)) return;
-        if (connection.User is { } user) SetOf(_users, user).Add(connection);
+        if (!_connections.TryAdd(connection.Id, connection))
+            return;
+        if (connection.User is { } user)
+            SetOf(_users, user).Add(connection);
         watchers.Tell(connection, group: null, hasJoined: true);
     }
 
     /// <returns>False if it was not there.</returns>
     public bool Remove(Connection connection)
     {
-        if (Find(connection.Id) != connection) return false;
+        if (Find(connection.Id) != connection)
+            return false;
         _connections.Remove(connection.Id);
-        if (connection.User is { } user) RemoveFrom(_users, _users[user], connection);
-        foreach (var group in connection.Groups ?? []) Leave(connection, group);
+        if (connection.User is { } user)
+            RemoveFrom(_users, _users[user], connection);
+        foreach (var group in connection.Groups ?? [])
+            Leave(connection, group);
         connection.Groups = null;
         watchers.Tell(connection, group: null, hasJoined: false);
         return true;
@@ -39,11 +45,13 @@ internal sealed class HubTable(Watchers watchers)
     {
         if (!isMember)
         {
-            if (_groups.TryGetValue(name, out var joined) && connection.Groups?.Remove(joined) == true) Leave(connection, joined);
+            if (_groups.TryGetValue(name, out var joined) && connection.Groups?.Remove(joined) == true)
+                Leave(connection, joined);
             return;
         }
         var group = SetOf(_groups, name);
-        if (!group.Add(connection)) return;
+        if (!group.Add(connection))
+            return;
         (connection.Groups ??= []).Add(group);
         watchers.Tell(connection, name, hasJoined: true);
     }
@@ -52,13 +60,15 @@ internal sealed class HubTable(Watchers watchers)
     /// <returns>Whether there is one.</returns>
     public bool Select(in Target target, List<Connection>? found)
     {
-        if (target.Kind == TargetKind.All) return Select(_connections.Values.GetEnumerator(), target.Except, found);
+        if (target.Kind == TargetKind.All)
+            return Select(_connections.Values.GetEnumerator(), target.Except, found);
         var any = false;
         foreach (var name in target.Names)
         {
             if (target.Kind == TargetKind.Connections)
             {
-                if (Find(name) is not { } connection) continue;
+                if (Find(name) is not { } connection)
+                    continue;
                 found?.Add(connection);
                 any = true;
             }
@@ -66,7 +76,8 @@ internal sealed class HubTable(Watchers watchers)
             {
                 any |= Select(set.GetEnumerator(), target.Except, found);
             }
-            if (any && found is null) break;
+            if (any && found is null)
+                break;
         }
         return any;
     }
@@ -77,8 +88,10 @@ internal sealed class HubTable(Watchers watchers)
         var any = false;
         while (connections.MoveNext())
         {
-            if (except?.Contains(connections.Current.Id) == true) continue;
-            if (found is null) return true;
+            if (except?.Contains(connections.Current.Id) == true)
+                continue;
+            if (found is null)
+                return true;
             found.Add(connections.Current);
             any = true;
         }
@@ -91,7 +104,8 @@ internal sealed class HubTable(Watchers watchers)
     private static void RemoveFrom(Dictionary<string, ConnectionSet> sets, ConnectionSet set, Connection connection)
     {
         set.Remove(connection);
-        if (set.Count == 0) sets.Remove(set.Name);
+        if (set.Count == 0)
+            sets.Remove(set.Name);
     }
 
     private void Leave(Connection connection, ConnectionSet group)

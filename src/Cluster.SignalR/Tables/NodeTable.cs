@@ -9,7 +9,8 @@ internal sealed class NodeTable(Watchers watchers)
 
     public IEnumerable<Connection> All => _hubs.Values.SelectMany(hub => hub.In(group: null));
 
-    public HubTable this[long hub] => _hubs.TryGetValue(hub, out var table) ? table : _hubs[hub] = new HubTable(watchers);
+    public HubTable this[long hub] =>
+        _hubs.TryGetValue(hub, out var table) ? table : _hubs[hub] = new HubTable(watchers);
 
     /// <summary>The notices that fill an empty copy of this table.</summary>
     public IEnumerable<Notice> Snapshot()
@@ -17,7 +18,8 @@ internal sealed class NodeTable(Watchers watchers)
         foreach (var connection in All)
         {
             yield return new Notice.Connected(connection.Hub, connection.Id, connection.User);
-            foreach (var group in connection.Groups ?? []) yield return new Notice.Grouped(connection.Hub, connection.Id, group.Name, true);
+            foreach (var group in connection.Groups ?? [])
+                yield return new Notice.Grouped(connection.Hub, connection.Id, group.Name, true);
         }
     }
 
@@ -26,7 +28,8 @@ internal sealed class NodeTable(Watchers watchers)
         foreach (var (hub, table) in _hubs)
         {
             foreach (var group in watchers.WatchedIn(hub).ToList())
-                foreach (var connection in table.In(group)) watchers.Tell(connection, group, hasJoined: false);
+            foreach (var connection in table.In(group))
+                watchers.Tell(connection, group, hasJoined: false);
         }
         _hubs.Clear();
     }

@@ -14,7 +14,8 @@ internal sealed class Watchers
     public Channel<HubChange> Add(long hub, string? group)
     {
         var changes = Channel.CreateBounded<HubChange>(BacklogMax);
-        if (!_watching.TryGetValue((hub, group), out var watchers)) _watching[(hub, group)] = watchers = [];
+        if (!_watching.TryGetValue((hub, group), out var watchers))
+            _watching[(hub, group)] = watchers = [];
         watchers.Add(changes);
         return changes;
     }
@@ -25,24 +26,31 @@ internal sealed class Watchers
             _watching.Remove((hub, group));
     }
 
-    public IEnumerable<string?> WatchedIn(long hub) => _watching.Keys.Where(key => key.Hub == hub).Select(key => key.Group);
+    public IEnumerable<string?> WatchedIn(long hub) =>
+        _watching.Keys.Where(key => key.Hub == hub).Select(key => key.Group);
 
     public void Tell(Connection connection, string? group, bool hasJoined)
     {
-        if (_watching.Count == 0 || !_watching.TryGetValue((connection.Hub, group), out var watchers)) return;
+        if (_watching.Count == 0 || !_watching.TryGetValue((connection.Hub, group), out var watchers))
+            return;
         var change = new HubChange(connection.Describe(), hasJoined);
         foreach (var changes in watchers)
         {
-            if (changes.Writer.TryWrite(change)) continue;
-            changes.Writer.TryComplete(new IOException($"The watcher is {BacklogMax} changes behind. Start a new watch."));
+            if (changes.Writer.TryWrite(change))
+                continue;
+            changes.Writer.TryComplete(
+                new IOException($"The watcher is {BacklogMax} changes behind. Start a new watch.")
+            );
             watchers.Remove(changes);
         }
-        if (watchers.Count == 0) _watching.Remove((connection.Hub, group));
+        if (watchers.Count == 0)
+            _watching.Remove((connection.Hub, group));
     }
 
     public void EndAll(string reason)
     {
-        foreach (var changes in _watching.Values.SelectMany(watchers => watchers)) changes.Writer.TryComplete(new IOException(reason));
+        foreach (var changes in _watching.Values.SelectMany(watchers => watchers))
+            changes.Writer.TryComplete(new IOException(reason));
         _watching.Clear();
     }
 }

@@ -12,12 +12,13 @@ internal sealed class FrameSerializer(ExtendedActorSystem system) : SerializerWi
     private const long HasGap = 1;
     private const long WantsReply = 2;
 
-    public static string Hocon => $$"""
-        akka.actor {
-          serializers.actorcluster-signalr = "{{NameOf(typeof(FrameSerializer))}}"
-          serialization-bindings { "{{NameOf(typeof(Frame))}}" = actorcluster-signalr }
-        }
-        """;
+    public static string Hocon =>
+        $$"""
+            akka.actor {
+              serializers.actorcluster-signalr = "{{NameOf(typeof(FrameSerializer))}}"
+              serialization-bindings { "{{NameOf(typeof(Frame))}}" = actorcluster-signalr }
+            }
+            """;
 
     public override int Identifier => 1124;
 
@@ -28,9 +29,20 @@ internal sealed class FrameSerializer(ExtendedActorSystem system) : SerializerWi
         var frame = (Frame)obj;
         var flags = (frame.HasGap ? HasGap : 0) | (frame.WantsReply ? WantsReply : 0);
         ReadOnlySpan<long> header =
-            [frame.From, frame.To, frame.Ping, frame.Echo, frame.Start, frame.Offset, frame.End, frame.Received, flags];
+        [
+            frame.From,
+            frame.To,
+            frame.Ping,
+            frame.Echo,
+            frame.Start,
+            frame.Offset,
+            frame.End,
+            frame.Received,
+            flags,
+        ];
         var bytes = GC.AllocateUninitializedArray<byte>(HeaderBytes + frame.Data.Length);
-        for (var i = 0; i < header.Length; i++) BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(i * sizeof(long)), header[i]);
+        for (var i = 0; i < header.Length; i++)
+            BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(i * sizeof(long)), header[i]);
         frame.Data.CopyTo(bytes.AsMemory(HeaderBytes));
         return bytes;
     }
@@ -38,7 +50,9 @@ internal sealed class FrameSerializer(ExtendedActorSystem system) : SerializerWi
     public override object FromBinary(byte[] bytes, string manifest)
     {
         if (manifest != FrameManifest || bytes.Length < HeaderBytes)
-            throw new System.Runtime.Serialization.SerializationException($"'{manifest}' is not a frame of the SignalR backplane.");
+            throw new System.Runtime.Serialization.SerializationException(
+                $"'{manifest}' is not a frame of the SignalR backplane."
+            );
         return new Frame(Field(0), Field(1))
         {
             Ping = Field(2),

@@ -34,7 +34,8 @@ internal sealed class NoticeWriter
     /// <summary>The result is valid until the next call.</summary>
     public ReadOnlySpan<byte> Encode(Notice notice)
     {
-        if (_buffer.Capacity > KeptBytes) _buffer = new();
+        if (_buffer.Capacity > KeptBytes)
+            _buffer = new();
         _buffer.ResetWrittenCount();
         _ = notice switch
         {
@@ -42,11 +43,19 @@ internal sealed class NoticeWriter
             Notice.Connected n => Kind(NoticeKind.Connected).Long(n.Hub).Text(n.Connection).Text(n.User),
             Notice.Disconnected n => Kind(NoticeKind.Disconnected).Long(n.Hub).Text(n.Connection),
             Notice.Grouped n => Kind(NoticeKind.Grouped).Long(n.Hub).Text(n.Connection).Text(n.Group).Flag(n.IsMember),
-            Notice.SetGroup n => Kind(NoticeKind.SetGroup).Text(n.Call).Long(n.Hub).Text(n.Connection).Text(n.Group).Flag(n.IsMember),
+            Notice.SetGroup n => Kind(NoticeKind.SetGroup)
+                .Text(n.Call)
+                .Long(n.Hub)
+                .Text(n.Connection)
+                .Text(n.Group)
+                .Flag(n.IsMember),
             Notice.Close n => Kind(NoticeKind.Close).Text(n.Call).Target(n.Target).Text(n.Reason),
             Notice.Invoke n => Kind(NoticeKind.Invoke).Text(n.Call).Long(n.Hub).Text(n.Connection).Forms(n.Forms),
             Notice.Cancel n => Kind(NoticeKind.Cancel).Text(n.Call),
-            Notice.Reply n => Kind(NoticeKind.Reply).Text(n.Call).Forms(n.Completion is null ? [] : [n.Completion]).Text(n.Failure),
+            Notice.Reply n => Kind(NoticeKind.Reply)
+                .Text(n.Call)
+                .Forms(n.Completion is null ? [] : [n.Completion])
+                .Text(n.Failure),
             Notice.Serving => Kind(NoticeKind.Serving),
             _ => throw new UnreachableException($"{notice.GetType().Name} has no encoding."),
         };
@@ -57,21 +66,25 @@ internal sealed class NoticeWriter
 
     private NoticeWriter Flag(bool value) => Raw([value ? (byte)1 : (byte)0]);
 
-    private NoticeWriter Target(Target target) => Long(target.Hub).Raw([(byte)target.Kind]).Texts(target.Names).Texts(target.Except ?? []);
+    private NoticeWriter Target(Target target) =>
+        Long(target.Hub).Raw([(byte)target.Kind]).Texts(target.Names).Texts(target.Except ?? []);
 
-    private NoticeWriter Text(string? text) => text is null ? Length(-1) : Length(text.Length).Raw(MemoryMarshal.AsBytes(text.AsSpan()));
+    private NoticeWriter Text(string? text) =>
+        text is null ? Length(-1) : Length(text.Length).Raw(MemoryMarshal.AsBytes(text.AsSpan()));
 
     private NoticeWriter Texts(IReadOnlyCollection<string> texts)
     {
         Length(texts.Count);
-        foreach (var text in texts) Text(text);
+        foreach (var text in texts)
+            Text(text);
         return this;
     }
 
     private NoticeWriter Forms(Payload[] forms)
     {
         Length(forms.Length);
-        foreach (var form in forms) Text(form.Protocol).Length(form.Bytes.Length).Raw(form.Bytes.Span);
+        foreach (var form in forms)
+            Text(form.Protocol).Length(form.Bytes.Length).Raw(form.Bytes.Span);
         return this;
     }
 

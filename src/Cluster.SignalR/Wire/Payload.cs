@@ -15,7 +15,8 @@ internal sealed class Payload(string protocol, ReadOnlyMemory<byte> bytes)
     public static Payload? In(string protocol, Payload[] forms)
     {
         foreach (var form in forms)
-            if (form.Protocol == protocol) return form;
+            if (form.Protocol == protocol)
+                return form;
         return null;
     }
 }

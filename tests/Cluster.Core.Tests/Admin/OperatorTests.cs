@@ -11,7 +11,8 @@ namespace ActorCluster.Tests.Admin;
 
 public sealed class OperatorTests(ITestOutputHelper output)
 {
-    private const string Controllers = "controllers", Why = "node why";
+    private const string Controllers = "controllers",
+        Why = "node why";
 
     [Fact]
     public async Task Modes_move_rooms_clients_and_the_controller_while_people_talk()
@@ -19,7 +20,8 @@ public sealed class OperatorTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             With = akka => akka.WithJob<Errand>(),
-            Settings = (name, options) => (options.Node.Clients, options.Descriptions["bob"]) = ($"http://{name}", "大阪"),
+            Settings = (name, options) =>
+                (options.Node.Clients, options.Descriptions["bob"]) = ($"http://{name}", "大阪"),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await net.JoinRoomsAsync(ann);
@@ -29,7 +31,11 @@ public sealed class OperatorTests(ITestOutputHelper output)
 
         await bob.DoAsync("mode", "node=BOB", "mode=controller");
         await ann.ShowsAsync(Controllers, "before node why", "ann bob it is in controller mode");
-        Assert.Contains("bob is in controller mode", (await ann.TryAsync("switch", "to=ann")).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "bob is in controller mode",
+            (await ann.TryAsync("switch", "to=ann")).Reason,
+            StringComparison.Ordinal
+        );
 
         await ann.DoAsync("mode", "node=bob", "mode=front end");
         await ann.DoAsync("mode", "node=ann", "mode=back-end");
@@ -40,7 +46,11 @@ public sealed class OperatorTests(ITestOutputHelper output)
         Assert.Equal([new("ann", ""), new("bob", "http://bob", "大阪")], bob.Node.Nodes.ToList());
 
         await new[] { ann, bob }.SetAsync("Modes:bob");
-        Assert.StartsWith("There is no room", (await ann.TryAsync("move", "room=Room7", "to=bob")).Reason, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "There is no room",
+            (await ann.TryAsync("move", "room=Room7", "to=bob")).Reason,
+            StringComparison.Ordinal
+        );
         await ann.DoAsync("move", "room=room7", "to=bob");
         await ann.ShowsAsync("rooms", "room node before", "room7 bob ann");
         Assert.Equal(["room7"], await ann.SeeAsync("rooms", "room", "node=bob", "find=M7"));
@@ -55,7 +65,11 @@ public sealed class OperatorTests(ITestOutputHelper output)
     [Fact]
     public async Task Without_fail_over_the_controller_waits_for_its_node_or_for_a_switch()
     {
-        await using var net = new TestNet(output) { With = akka => akka.WithJob<Errand>(), Settings = (name, options) => options.Failover.AtShutdown = name != "ann" };
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithJob<Errand>(),
+            Settings = (name, options) => options.Failover.AtShutdown = name != "ann",
+        };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         var bob = nodes[1];
         await nodes[0].StopAsync();
@@ -66,7 +80,11 @@ public sealed class OperatorTests(ITestOutputHelper output)
         await new[] { ann, bob }.SetAsync("Failover:Enabled=false");
         await ann.CrashAsync();
         await bob.ServesWithAsync();
-        await bob.ShowsAsync("decisions", "decision inputs", "ann is lost: its process has ended, says bob its lock in the database was free");
+        await bob.ShowsAsync(
+            "decisions",
+            "decision inputs",
+            "ann is lost: its process has ended, says bob its lock in the database was free"
+        );
         await bob.ShowsAsync(Controllers, Why, "it waits for ann");
         await bob.DoAsync("switch", "to=bob");
         await bob.ShowsAsync(Controllers, Why, "bob it was switched");
@@ -80,7 +98,10 @@ public sealed class OperatorTests(ITestOutputHelper output)
     [Fact]
     public async Task Drains_and_modes_together_leave_a_node_for_rooms_and_one_for_clients()
     {
-        await using var net = new TestNet(output) { Settings = (name, options) => options.Node.Roles = name == "ann" ? "reports, search" : "" };
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Node.Roles = name == "ann" ? "reports, search" : "",
+        };
         var ann = (await net.StartInOrderAsync("ann", "bob"))[0];
         Assert.Equal(["reports", "search"], Akka.Cluster.Cluster.Get(ann.System).SelfRoles.Order());
         await ann.DoAsync("drain", "node=ann");
@@ -94,7 +115,10 @@ public sealed class OperatorTests(ITestOutputHelper output)
     [Fact]
     public async Task A_node_that_cannot_obey_is_refused_with_the_difference_until_the_tool_takes_that_back()
     {
-        await using var net = new TestNet(output) { Settings = (name, options) => options.Affinity = name == "ann" ? Affinity.User : Affinity.Ip };
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Affinity = name == "ann" ? Affinity.User : Affinity.Ip,
+        };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         using var store = new TestStore(ann.Node.Store);
         store.Execute("""UPDATE ac_setting SET version = 7, ordered = '{"Cluster:Jobs:Colour":"red"}'""");
@@ -102,12 +126,28 @@ public sealed class OperatorTests(ITestOutputHelper output)
         Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended);
         await net.NotedAsync("cannot obey the cluster's settings, version 7: Cluster:Jobs:Colour is no setting");
 
-        Assert.Equal(8, (int?)(await ToolTests.JsonAsync("settings", "reset", "jobs:colour", "--store", net.Store))["version"]);
+        Assert.Equal(
+            8,
+            (int?)(await ToolTests.JsonAsync("settings", "reset", "jobs:colour", "--store", net.Store))["version"]
+        );
         var bob = (await net.StartInOrderAsync("bob"))[0];
         Assert.Equal(Affinity.User, bob.Get<IGatewayNode>().Affinity);
         Assert.Equal(new("Cluster:Affinity", "Ip", "User"), Assert.Single(bob.Status.Settings.Differences));
 
-        Assert.Contains("left for clients", (await ToolTests.RunAsync("settings", "set", "Modes:ann=BackEnd", "Modes:bob=BackEnd", "--store", net.Store)).Said, StringComparison.Ordinal);
+        Assert.Contains(
+            "left for clients",
+            (
+                await ToolTests.RunAsync(
+                    "settings",
+                    "set",
+                    "Modes:ann=BackEnd",
+                    "Modes:bob=BackEnd",
+                    "--store",
+                    net.Store
+                )
+            ).Said,
+            StringComparison.Ordinal
+        );
 
         bob.CutStore();
         Assert.NotNull((await bob.Get<IOperator>().ViewAsync("overview", Asked.Nothing))["storeFault"]);
@@ -118,17 +158,25 @@ public sealed class OperatorTests(ITestOutputHelper output)
     public void The_configuration_in_a_bundle_has_no_secret()
     {
         const string Secret = "hunter2";
-        var shown = Shown.Configuration(new ClusterOptions
-        {
-            Secret = Secret,
-            Store = { Postgres = $"Host=db;Password={Secret}" },
-            Media = { Secret = Secret, TurnSecret = Secret },
-            Downing = { Witnesses = $"https://witness/{Secret}" },
-            Notify = { Mail = { Password = Secret, Server = $"smtp://a:{Secret}@mail" }, Webhook = { Url = $"https://hooks/{Secret}", Secret = Secret } },
-            Hooks = { NodeStart = ["/bin/mount", Secret] },
-            Checkers = { ["db"] = new() { Run = ["/bin/psql", Secret] } },
-            Schedules = { ["export"] = new() { Input = Secret } },
-        }).ToJsonString();
+        var shown = Shown
+            .Configuration(
+                new ClusterOptions
+                {
+                    Secret = Secret,
+                    Store = { Postgres = $"Host=db;Password={Secret}" },
+                    Media = { Secret = Secret, TurnSecret = Secret },
+                    Downing = { Witnesses = $"https://witness/{Secret}" },
+                    Notify =
+                    {
+                        Mail = { Password = Secret, Server = $"smtp://a:{Secret}@mail" },
+                        Webhook = { Url = $"https://hooks/{Secret}", Secret = Secret },
+                    },
+                    Hooks = { NodeStart = ["/bin/mount", Secret] },
+                    Checkers = { ["db"] = new() { Run = ["/bin/psql", Secret] } },
+                    Schedules = { ["export"] = new() { Input = Secret } },
+                }
+            )
+            .ToJsonString();
         Assert.DoesNotContain(Secret, shown, StringComparison.Ordinal);
         Assert.Contains("/bin/mount", shown, StringComparison.Ordinal);
     }

@@ -16,7 +16,8 @@ public sealed class AssistantTests(ITestOutputHelper output)
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
         var room = RoomName.Private("plans");
         await rooms.CreateAsync(room, "ann");
-        foreach (var user in (string[])["helper", "sage"]) await rooms.DoAsync(room, "ann", RoomAct.Invite, user);
+        foreach (var user in (string[])["helper", "sage"])
+            await rooms.DoAsync(room, "ann", RoomAct.Invite, user);
         await TestCluster.UntilAsync("both accept", () => rooms.MembersAsync(room), members => members.Count == 3);
         await rooms.SayAsync(room, "ann", "the salaries, `@helper`");
         await rooms.DoAsync(room, "ann", RoomAct.Invite, "bob");
@@ -34,7 +35,8 @@ public sealed class AssistantTests(ITestOutputHelper output)
                 ["system: Be brief.", "user: first"],
                 ["system: Be brief.", "user: first", "assistant: <b>Ask</b> @sage", "user: second"],
             ],
-            model.Prompts);
+            model.Prompts
+        );
     }
 
     [Fact]
@@ -48,19 +50,41 @@ public sealed class AssistantTests(ITestOutputHelper output)
                 return;
             }
 
-            await reply.SendAsync("begun", reply.Question switch { "user: 429 once" => "stop", "user: length" => "length", _ => null });
-            if (reply.Question == "user: stall") await new TaskCompletionSource().Task;
-            while (reply.Question == "user: endless") await reply.SendAsync(new string('x', 1_000));
+            await reply.SendAsync(
+                "begun",
+                reply.Question switch
+                {
+                    "user: 429 once" => "stop",
+                    "user: length" => "length",
+                    _ => null,
+                }
+            );
+            if (reply.Question == "user: stall")
+                await new TaskCompletionSource().Task;
+            while (reply.Question == "user: endless")
+                await reply.SendAsync(new string('x', 1_000));
         });
         await using var net = NetOf(model, options => (options.Calls, options.Silence) = (2, TimeSpan.FromSeconds(4)));
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
         string[] questions = ["429 once", "429", "early", "length", "stall", "endless"];
 
-        var answers = await Task.WhenAll(questions.Select(text => AskAsync(rooms, RoomName.Direct(text, "helper"), text, text)));
+        var answers = await Task.WhenAll(
+            questions.Select(text => AskAsync(rooms, RoomName.Direct(text, "helper"), text, text))
+        );
 
         Assert.Equal(
-            ["Complete 5 2", "Interrupted 0 2", "Interrupted 5 1", "Interrupted 5 1", "Interrupted 5 1", "Interrupted 32000 1"],
-            answers.Zip(questions, (answer, text) => $"{answer.Stream} {answer.Text.Length} {model.Prompts.Count(prompt => prompt[^1] == $"user: {text}")}"));
+            [
+                "Complete 5 2",
+                "Interrupted 0 2",
+                "Interrupted 5 1",
+                "Interrupted 5 1",
+                "Interrupted 5 1",
+                "Interrupted 32000 1",
+            ],
+            answers.Zip(questions, (answer, text) =>
+                $"{answer.Stream} {answer.Text.Length} {model.Prompts.Count(prompt => prompt[^1] == $"user: {text}")}"
+            )
+        );
     }
 
     [Fact]
@@ -72,7 +96,8 @@ public sealed class AssistantTests(ITestOutputHelper output)
             await reply.SendAsync("so far");
             await Assert.ThrowsAnyAsync<Exception>(async () =>
             {
-                for (; ; await Task.Delay(50)) await reply.SendAsync("");
+                for (; ; await Task.Delay(50))
+                    await reply.SendAsync("");
             });
             closed.SetResult();
         });
@@ -81,7 +106,11 @@ public sealed class AssistantTests(ITestOutputHelper output)
         var room = RoomName.Direct("ann", "helper");
         var seq = (await rooms.SayAsync(room, "ann", "hello")).Seq + 1;
         await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
-        await rooms.WatchMessageAsync(room, seq).FirstAsync(entry => entry.Text == "so far").AsTask().WaitAsync(TestCluster.Patience);
+        await rooms
+            .WatchMessageAsync(room, seq)
+            .FirstAsync(entry => entry.Text == "so far")
+            .AsTask()
+            .WaitAsync(TestCluster.Patience);
 
         await rooms.StopMessageAsync(room, "ann", seq);
 
@@ -98,7 +127,8 @@ public sealed class AssistantTests(ITestOutputHelper output)
         using var model = new ScriptedModel(async reply =>
         {
             await reply.SendAsync($"call {reply.Number}", reply.Number == 1 ? null : "stop");
-            if (reply.Number == 1) await new TaskCompletionSource().Task;
+            if (reply.Number == 1)
+                await new TaskCompletionSource().Task;
         });
         await using var net = NetOf(model, _ => { });
         var first = (await net.StartInOrderAsync("one"))[0];
@@ -106,7 +136,11 @@ public sealed class AssistantTests(ITestOutputHelper output)
         var seq = (await first.Rooms.SayAsync(room, "ann", "hello")).Seq + 1;
         await TestCluster.UntilAsync("it has begun", () => !model.Prompts.IsEmpty);
         var rooms = (await net.StartInOrderAsync("two"))[0].Rooms;
-        await rooms.WatchMessageAsync(room, seq).FirstAsync(entry => entry.Text == "call 1").AsTask().WaitAsync(TestCluster.Patience);
+        await rooms
+            .WatchMessageAsync(room, seq)
+            .FirstAsync(entry => entry.Text == "call 1")
+            .AsTask()
+            .WaitAsync(TestCluster.Patience);
         var watching = rooms.WatchMessageAsync(room, seq).LastAsync().AsTask();
 
         await (crashes ? first.CrashAsync() : first.StopAsync());
@@ -119,13 +153,18 @@ public sealed class AssistantTests(ITestOutputHelper output)
     private static async Task<RoomEntry> AskAsync(IChatRooms rooms, string room, string user, string text)
     {
         var asked = (await rooms.SayAsync(room, user, text)).Seq;
-        var answer = await rooms.ListenAsync(room, asked).FirstAsync(entry => entry.Of == asked).AsTask().WaitAsync(TestCluster.Patience);
+        var answer = await rooms
+            .ListenAsync(room, asked)
+            .FirstAsync(entry => entry.Of == asked)
+            .AsTask()
+            .WaitAsync(TestCluster.Patience);
         return await rooms.WatchMessageAsync(room, answer.Seq).LastAsync().AsTask().WaitAsync(TestCluster.Patience);
     }
 
-    private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) => new(output)
-    {
-        Services = (_, services) => services.AddSingleton(model.NewClient()),
-        With = akka => akka.WithAssistant("helper", configure).WithAssistant("sage"),
-    };
+    private TestNet NetOf(ScriptedModel model, Action<AssistantOptions> configure) =>
+        new(output)
+        {
+            Services = (_, services) => services.AddSingleton(model.NewClient()),
+            With = akka => akka.WithAssistant("helper", configure).WithAssistant("sage"),
+        };
 }

@@ -22,7 +22,8 @@ internal sealed class ScriptedModel : IDisposable
         _listener.Start();
         _ = Task.Run(async () =>
         {
-            while (true) _ = AnswerAsync(await _listener.GetContextAsync(), script);
+            while (true)
+                _ = AnswerAsync(await _listener.GetContextAsync(), script);
         });
     }
 
@@ -31,9 +32,14 @@ internal sealed class ScriptedModel : IDisposable
 
     /// <summary>Without retries of its own, so that ours can be counted.</summary>
     public IChatClient NewClient() => new OpenAIClient(
-        new ApiKeyCredential("none"),
-        new() { Endpoint = new Uri(_url), RetryPolicy = new ClientRetryPolicy(0), Transport = new HttpClientPipelineTransport(_http) })
-        .GetChatClient("scripted").AsIChatClient();
+            new ApiKeyCredential("none"),
+            new()
+            {
+                Endpoint = new Uri(_url),
+                RetryPolicy = new ClientRetryPolicy(0),
+                Transport = new HttpClientPipelineTransport(_http),
+            }
+        ).GetChatClient("scripted").AsIChatClient();
 
     public void Dispose()
     {
@@ -44,7 +50,11 @@ internal sealed class ScriptedModel : IDisposable
     private async Task AnswerAsync(HttpListenerContext context, Func<Reply, Task> script)
     {
         string[] prompt =
-            [.. (await JsonNode.ParseAsync(context.Request.InputStream))!["messages"]!.AsArray().Select(sent => $"{sent!["role"]}: {sent["content"]}")];
+        [
+            .. (await JsonNode.ParseAsync(context.Request.InputStream))!["messages"]!
+                .AsArray()
+                .Select(sent => $"{sent!["role"]}: {sent["content"]}"),
+        ];
         Prompts.Enqueue(prompt);
         context.Response.ContentType = "text/event-stream";
         await script(new Reply(context.Response, prompt[^1], Prompts.Count(earlier => earlier[^1] == prompt[^1])));
@@ -58,9 +68,22 @@ internal sealed class ScriptedModel : IDisposable
     {
         public async Task SendAsync(string text, string? finish = null)
         {
-            var choice = new JsonObject { ["index"] = 0, ["delta"] = new JsonObject { ["content"] = text }, ["finish_reason"] = finish };
-            var chunk = new JsonObject { ["id"] = "1", ["object"] = "chat.completion.chunk", ["created"] = 1, ["choices"] = new JsonArray(choice) };
-            await Response.OutputStream.WriteAsync(Encoding.UTF8.GetBytes($"data: {chunk.ToJsonString()}\n\n{(finish is null ? "" : "data: [DONE]\n\n")}"));
+            var choice = new JsonObject
+            {
+                ["index"] = 0,
+                ["delta"] = new JsonObject { ["content"] = text },
+                ["finish_reason"] = finish,
+            };
+            var chunk = new JsonObject
+            {
+                ["id"] = "1",
+                ["object"] = "chat.completion.chunk",
+                ["created"] = 1,
+                ["choices"] = new JsonArray(choice),
+            };
+            await Response.OutputStream.WriteAsync(
+                Encoding.UTF8.GetBytes($"data: {chunk.ToJsonString()}\n\n{(finish is null ? "" : "data: [DONE]\n\n")}")
+            );
             await Response.OutputStream.FlushAsync();
         }
     }

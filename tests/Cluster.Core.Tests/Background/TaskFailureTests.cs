@@ -20,10 +20,21 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     /// <summary>Each task with a table that it needs. The retention comes first, since it next runs an hour after its first pass.</summary>
     private static readonly (string Task, string Table)[] s_needs =
     [
-        ("retention", "ac_feed_cursor"), ("mentions", "ac_mention"), ("search-index", "ac_search2_segment"), ("erasure", "ac_erased"),
-        ("file-cleanup", "ac_file_part"), ("file-stores", "ac_file_marker"), ("file-census", "ac_file_object"),
-        ("streamed-messages", "ac_draft"), ("timers-wallet", "ac_entity_timer"), ("usage", "ac_usage"), ("task-report", "ac_task"),
-        ("schedules", "ac_schedule"), ("jobs", "ac_job"), ("notify-webhook", "ac_event"), ("backup", "ac_store"),
+        ("retention", "ac_feed_cursor"),
+        ("mentions", "ac_mention"),
+        ("search-index", "ac_search2_segment"),
+        ("erasure", "ac_erased"),
+        ("file-cleanup", "ac_file_part"),
+        ("file-stores", "ac_file_marker"),
+        ("file-census", "ac_file_object"),
+        ("streamed-messages", "ac_draft"),
+        ("timers-wallet", "ac_entity_timer"),
+        ("usage", "ac_usage"),
+        ("task-report", "ac_task"),
+        ("schedules", "ac_schedule"),
+        ("jobs", "ac_job"),
+        ("notify-webhook", "ac_event"),
+        ("backup", "ac_store"),
         ("feed-audit", "ac_feed_cursor"),
     ];
 
@@ -63,9 +74,15 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
 
         await TestCluster.UntilAsync<List<string>>(
             "bob has them alone",
-            async () => [.. (await ToolTests.JsonAsync("status", "--store", net.Store))["tasks"]!.AsArray()
-                .Where(task => ofOne.Concat(shared).Contains($"{task!["task"]}")).Select(task => $"{task!["task"]} {task["node"]}")],
-            tasks => tasks.SequenceEqual(ofOne.Concat(shared).Order().Select(task => $"{task} bob")));
+            async () =>
+                [
+                    .. (await ToolTests.JsonAsync("status", "--store", net.Store))["tasks"]!
+                        .AsArray()
+                        .Where(task => ofOne.Concat(shared).Contains($"{task!["task"]}"))
+                        .Select(task => $"{task!["task"]} {task["node"]}"),
+                ],
+            tasks => tasks.SequenceEqual(ofOne.Concat(shared).Order().Select(task => $"{task} bob"))
+        );
         await nodes[1].ShowsAsync("tasks", "task node state", "mentions bob ok");
     }
 
@@ -95,7 +112,8 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            Settings = (name, options) => options.Backup.Folder = name == "bob" ? Path.Combine(options.Data, "backups") : "",
+            Settings = (name, options) =>
+                options.Backup.Folder = name == "bob" ? Path.Combine(options.Data, "backups") : "",
         };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         await nodes[0].ShowsAsync("tasks", "task node state", "backup bob ok");
@@ -103,8 +121,9 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         await nodes[1].StopAsync();
 
         await nodes[0].ShowsAsync("tasks", "task state", "backup unhosted");
-        Assert.Contains(
-            (await ToolTests.JsonAsync("status", "--store", net.Store))["tasks"]!.AsArray(), task => $"{task!["state"]}" == "unhosted");
+        Assert.Contains((await ToolTests.JsonAsync("status", "--store", net.Store))["tasks"]!.AsArray(), task =>
+            $"{task!["state"]}" == "unhosted"
+        );
     }
 
     [Fact]
@@ -119,31 +138,45 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         node.HealStore();
 
         await TestCluster.UntilAsync(
-            "mentions go on", () => node.Status.Tasks.Single(task => task.Name == "mentions"), task => task.LastSuccess > healed);
+            "mentions go on",
+            () => node.Status.Tasks.Single(task => task.Name == "mentions"),
+            task => task.LastSuccess > healed
+        );
         Assert.DoesNotContain(net.Notes, note => note.Contains("background task", StringComparison.Ordinal));
     }
 
-    private TestNet NewNet(TimeProvider clock, TimeSpan? lasts) => new(output)
-    {
-        With = akka => akka.WithEntities("wallet", new Wallets()).WithJob<Idle>("idle").WithFeedHandler<Idle>("audit"),
-        Times = times => times with { TaskFailureLasts = lasts ?? times.TaskFailureLasts },
-        Settings = (_, options) =>
+    private TestNet NewNet(TimeProvider clock, TimeSpan? lasts) =>
+        new(output)
         {
-            options.Node.Clock = clock;
-            options.Files = new() { Store = "folder", Folder = Directory.CreateDirectory(Path.Combine(options.Data, "share")).FullName };
-            options.Backup.Folder = Path.Combine(options.Data, "backups");
-            options.Schedules["never"] = new() { Job = "idle", Cron = "0 0 0 1 1 ? 2099" };
-            options.Notify.Webhook =
-                new() { Url = $"http://127.0.0.1:{TestPorts.Next()}/", Secret = "only for this one test", Events = "link" };
-        },
-    };
+            With = akka =>
+                akka.WithEntities("wallet", new Wallets()).WithJob<Idle>("idle").WithFeedHandler<Idle>("audit"),
+            Times = times => times with { TaskFailureLasts = lasts ?? times.TaskFailureLasts },
+            Settings = (_, options) =>
+            {
+                options.Node.Clock = clock;
+                options.Files = new()
+                {
+                    Store = "folder",
+                    Folder = Directory.CreateDirectory(Path.Combine(options.Data, "share")).FullName,
+                };
+                options.Backup.Folder = Path.Combine(options.Data, "backups");
+                options.Schedules["never"] = new() { Job = "idle", Cron = "0 0 0 1 1 ? 2099" };
+                options.Notify.Webhook = new()
+                {
+                    Url = $"http://127.0.0.1:{TestPorts.Next()}/",
+                    Secret = "only for this one test",
+                    Events = "link",
+                };
+            },
+        };
 
     private async Task BreakEachAsync(TestNet net, string? store)
     {
         await (_node = net.Start("ann", store)).ServesWithAsync();
         foreach (var room in (string[])["old", "lobby"])
         {
-            foreach (var user in (string[])["bob", "eve"]) await _node.Rooms.JoinAsync(room, user);
+            foreach (var user in (string[])["bob", "eve"])
+                await _node.Rooms.JoinAsync(room, user);
         }
 
         await _node.Rooms.UploadAsync("lobby", "eve", "plan.bin", new byte[] { 1 });
@@ -157,13 +190,18 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
             await FindsAsync(task, findings => findings is [var one] && one.Contains(table, StringComparison.Ordinal));
             var found = watch.Elapsed;
             Assert.Equal(RoomRefusal.None, (await _node.Rooms.SayAsync("lobby", "eve", "It goes on.")).Refusal);
-            Assert.Contains(table, _node.Status.Tasks.Single(status => status.Name == task).LastError, StringComparison.Ordinal);
+            Assert.Contains(
+                table,
+                _node.Status.Tasks.Single(status => status.Name == task).LastError,
+                StringComparison.Ordinal
+            );
             await net.NotedAsync($"the background task {task} fails");
 
             await RunAsync($"ALTER TABLE {address.Table("unusable")} RENAME TO {table}");
             await FindsAsync(task, findings => findings is []);
             output.WriteLine(
-                $"task: {task}: found after {found.TotalSeconds:0} s, gone {(watch.Elapsed - found).TotalSeconds:0} s after the repair");
+                $"task: {task}: found after {found.TotalSeconds:0} s, gone {(watch.Elapsed - found).TotalSeconds:0} s after the repair"
+            );
         }
 
         Assert.Equal(s_needs.Select(need => need.Task).Order(), _node.Status.Tasks.Select(task => task.Name).Order());
@@ -179,19 +217,28 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     {
         await _node.Rooms.SayAsync("lobby", "eve", "Hello, @bob");
         var files = (RoomFiles)_node.Get<IRoomFiles>();
-        if (task == "file-cleanup") await files.DropAsync([new RoomFile("gone", "", "", 1)]);
-        if (task == "file-census") files.Contents.Strays.CountAgain();
+        if (task == "file-cleanup")
+            await files.DropAsync([new RoomFile("gone", "", "", 1)]);
+        if (task == "file-census")
+            files.Contents.Strays.CountAgain();
     }
 
-    private Task<List<string>> FindsAsync(string task, Func<List<string>, bool> isSo) => TestCluster.UntilAsync<List<string>>(
-        $"the findings of {task} change",
-        () =>
-        {
-            _hurry();
-            return [.. _node.Status.Findings.Select(finding => finding.Text)
-                .Where(text => text.Contains($"task {task} fails", StringComparison.Ordinal))];
-        },
-        isSo, TimeSpan.FromMinutes(1));
+    private Task<List<string>> FindsAsync(string task, Func<List<string>, bool> isSo) =>
+        TestCluster.UntilAsync<List<string>>(
+            $"the findings of {task} change",
+            () =>
+            {
+                _hurry();
+                return
+                [
+                    .. _node
+                        .Status.Findings.Select(finding => finding.Text)
+                        .Where(text => text.Contains($"task {task} fails", StringComparison.Ordinal)),
+                ];
+            },
+            isSo,
+            TimeSpan.FromMinutes(1)
+        );
 
     private sealed class Idle : IJob, IFeedHandler
     {

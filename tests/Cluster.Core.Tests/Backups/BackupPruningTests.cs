@@ -13,12 +13,19 @@ public sealed class BackupPruningTests
     [InlineData("0A 0a 0A", 1, "0 0")]
     [InlineData("0 2ab 0AB 0C", 1, "2 2 0")]
     [InlineData("0a 1A", 0, "0 1")]
-    public void An_old_backup_stays_for_an_only_copy_or_to_contradict_one_that_stays(string backups, int count, string needs)
+    public void An_old_backup_stays_for_an_only_copy_or_to_contradict_one_that_stays(
+        string backups,
+        int count,
+        string needs
+    )
     {
-        var worth = backups.Split(' ').Select(text => new BackupWorth(text[0] - '0', Ids(text, char.IsUpper), Ids(text, char.IsLower)));
+        var worth = backups
+            .Split(' ')
+            .Select(text => new BackupWorth(text[0] - '0', Ids(text, char.IsUpper), Ids(text, char.IsLower)));
 
         Assert.Equal(needs, string.Join(' ', BackupPruning.NeedsOf(worth, count)));
 
-        static HashSet<string> Ids(string text, Func<char, bool> which) => [.. text.Where(which).Select(id => $"{id}".ToUpperInvariant())];
+        static HashSet<string> Ids(string text, Func<char, bool> which) =>
+            [.. text.Where(which).Select(id => $"{id}".ToUpperInvariant())];
     }
 }

@@ -21,25 +21,43 @@ public sealed class BackupTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var (store, node) = ($"sqlite:{net.Store}", (await net.StartInOrderAsync("ann"))[0]);
         await net.JoinRoomsAsync(node);
-        new TestStore(node.Node.Store).Execute("""
+        new TestStore(node.Node.Store).Execute(
+            """
             CREATE TABLE sample_key(number BIGINT PRIMARY KEY, data TEXT); INSERT INTO sample_key VALUES(1, 'é'), (2, NULL); CREATE TABLE "my own"(x);
             INSERT INTO ac_controller VALUES('report', 'ann', 1, 7, 0, '', '')
-            """);
+            """
+        );
         var leftOut = new List<string>();
         var conversation = RoomName.Direct("mia", "noa");
         await node.Rooms.SayAsync(conversation, "mia", "@noa before");
         var source = new TestStore(node.Node.Store);
-        await TestCluster.UntilAsync("it is stored", () => (long)source.Execute("SELECT count(*) FROM ac_mention")!, rows => rows == 1);
+        await TestCluster.UntilAsync(
+            "it is stored",
+            () => (long)source.Execute("SELECT count(*) FROM ac_mention")!,
+            rows => rows == 1
+        );
 
-        foreach (var next in new[] { $"sqlite:{net.Folder}/new place/cluster.db", $"postgres:{server.ConnectionString}", $"postgres:{server.ConnectionString};Database=second" })
+        foreach (
+            var next in new[]
+            {
+                $"sqlite:{net.Folder}/new place/cluster.db",
+                $"postgres:{server.ConnectionString}",
+                $"postgres:{server.ConnectionString};Database=second",
+            }
+        )
         {
-            var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/it's kept", "--store", store, "--keep", "2"))["backup"]!;
+            var backup = (string)
+                (await ToolTests.JsonAsync("backup", $"{net.Folder}/it's kept", "--store", store, "--keep", "2"))[
+                    "backup"
+                ]!;
             await node.ShowsAsync("audit", "what", $"backup to {backup}");
             await RefusedAsync("Stop all its nodes first", "restore", backup, "--store", store);
             await node.StopAsync();
             await RefusedAsync("will not be overwritten", "restore", backup, "--store", store);
 
-            leftOut.Add((await ToolTests.JsonAsync("restore", backup, "--store", store = next))["leftOut"]!.ToJsonString());
+            leftOut.Add(
+                (await ToolTests.JsonAsync("restore", backup, "--store", store = next))["leftOut"]!.ToJsonString()
+            );
 
             await (node = net.Start("ann", store.Split(':', 2)[1])).ServesWithAsync();
             await net.SayInRoomsAsync(node);
@@ -59,26 +77,58 @@ public sealed class BackupTests(ITestOutputHelper output)
         last.Manifest.Rows["ac_journal"]++;
         last.Manifest.Write(last.Folder);
         server.Execute("DROP SCHEMA actorcluster CASCADE");
-        await RefusedAsync("and the manifest says", "restore", last.Folder, "--store", $"postgres:{server.ConnectionString}");
-        Assert.Equal(ExitCodes.Refused, await net.Start("bob", server.ConnectionString).Ended.WaitAsync(TestCluster.Patience));
+        await RefusedAsync(
+            "and the manifest says",
+            "restore",
+            last.Folder,
+            "--store",
+            $"postgres:{server.ConnectionString}"
+        );
+        Assert.Equal(
+            ExitCodes.Refused,
+            await net.Start("bob", server.ConnectionString).Ended.WaitAsync(TestCluster.Patience)
+        );
     }
 
     [Fact]
     public async Task The_controller_makes_them_when_due_keeps_the_newest_and_one_that_has_changed_is_not_restored()
     {
-        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup = new() { Folder = Path.Combine(o.Data, "backups"), Schedule = "* * * * * ?", Keep = 1 } };
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, o) =>
+                o.Backup = new()
+                {
+                    Folder = Path.Combine(o.Data, "backups"),
+                    Schedule = "* * * * * ?",
+                    Keep = 1,
+                },
+        };
         var stranger = Directory.CreateDirectory($"{net.Folder}/ann/backups/2001-01-01T000000.000Z");
         var ann = (await net.StartInOrderAsync("ann"))[0];
-        await TestCluster.UntilAsync("three are made", () => net.Notes.Count(n => n.Contains("A backup is made", StringComparison.Ordinal)), made => made >= 3);
+        await TestCluster.UntilAsync(
+            "three are made",
+            () => net.Notes.Count(n => n.Contains("A backup is made", StringComparison.Ordinal)),
+            made => made >= 3
+        );
         await ann.StopAsync();
-        var left = await TestCluster.UntilAsync("one is kept, beside what is no backup", () => Directory.GetDirectories(stranger.Parent!.FullName).Order().ToList(), all => all.Count == 2);
+        var left = await TestCluster.UntilAsync(
+            "one is kept, beside what is no backup",
+            () => Directory.GetDirectories(stranger.Parent!.FullName).Order().ToList(),
+            all => all.Count == 2
+        );
         Assert.Equal(stranger.FullName, left[0]);
         await ToolTests.JsonAsync("verify", left[1]);
 
         await File.AppendAllTextAsync($"{left[1]}/cluster.db", "x");
 
         Assert.Equal(1, (await ToolTests.RunAsync("verify", left[1])).Code);
-        await RefusedAsync("has changed since it was made", "restore", left[1], "--store", $"sqlite:{net.Folder}/new.db");
+        await RefusedAsync(
+            "has changed since it was made",
+            "restore",
+            left[1],
+            "--store",
+            $"sqlite:{net.Folder}/new.db"
+        );
         Assert.False(File.Exists($"{net.Folder}/new.db"));
     }
 
@@ -110,7 +160,11 @@ public sealed class BackupTests(ITestOutputHelper output)
     [Fact]
     public async Task A_folder_that_cannot_be_written_is_a_warning_of_the_doctor()
     {
-        await using var net = new TestNet(output) { Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite, Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, o) => o.Backup.Folder = o.Store.Sqlite,
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) },
+        };
         await net.StartInOrderAsync("ann");
         await net.NotedAsync("ann Warning: No backup can be made");
     }
@@ -120,7 +174,11 @@ public sealed class BackupTests(ITestOutputHelper output)
     [InlineData("at three", "which cannot be read")]
     [InlineData("", "which cannot be read")]
     public void A_calendar_that_is_none_is_refused(string schedule, string why) =>
-        Assert.Contains(why, Assert.Single(new BackupOptions { Folder = "backups", Schedule = schedule }.Faults(DateTimeOffset.UtcNow)), StringComparison.Ordinal);
+        Assert.Contains(
+            why,
+            Assert.Single(new BackupOptions { Folder = "backups", Schedule = schedule }.Faults(DateTimeOffset.UtcNow)),
+            StringComparison.Ordinal
+        );
 
     private static async Task RefusedAsync(string why, params string[] words)
     {

@@ -18,7 +18,12 @@ public sealed class LostEventsTests(ITestOutputHelper output) : FolderSites(outp
         await site.AskAsync(LoseOne + 2);
 
         for (var night = 0; night < 2; night++)
-            await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "has lost 1 events");
+            await site.ExpectToolAsync(
+                ["backup", site.Backups, "--keep", "1"],
+                1,
+                $"kept: {whole}",
+                "has lost 1 events"
+            );
 
         var lacking = Directory.GetDirectories(site.Backups).Except([whole]).Single();
         Assert.Equal(1, (await ToolTests.RunAsync("verify", lacking)).Code);
@@ -47,7 +52,8 @@ public sealed class LostEventsTests(ITestOutputHelper output) : FolderSites(outp
     private async Task<FileSite> WithMessagesAsync()
     {
         var site = await NewSite("database").StartAsync();
-        for (var bytes = 1; bytes <= 4; bytes++) await site.SendAsync(bytes);
+        for (var bytes = 1; bytes <= 4; bytes++)
+            await site.SendAsync(bytes);
         return site;
     }
 }

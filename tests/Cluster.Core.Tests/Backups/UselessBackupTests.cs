@@ -17,23 +17,32 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            Settings = (_, options) => options.Backup = new() { Folder = Path.Combine(options.Data, "share"), Schedule = "*/5 * * * * ?" },
+            Settings = (_, options) =>
+                options.Backup = new() { Folder = Path.Combine(options.Data, "share"), Schedule = "*/5 * * * * ?" },
             Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) },
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await WarnsAsync("Cluster:Backup:Folder is on the database's disk");
 
         var made = Made();
-        await TestCluster.UntilAsync("one has just been made, so that none is under way", () => Made(), found => found > made);
+        await TestCluster.UntilAsync(
+            "one has just been made, so that none is under way",
+            () => Made(),
+            found => found > made
+        );
         Directory.Move($"{net.Folder}/ann/share", $"{net.Folder}/ann/unmounted");
 
         await WarnsAsync("The backups in Cluster:Backup:Folder have vanished");
 
         int Made() => net.Notes.Count(note => note.Contains("A backup is made", StringComparison.Ordinal));
 
-        Task WarnsAsync(string text) => TestCluster.UntilAsync(
-            text, () => ann.Status.Findings.Select(finding => finding.Text), found =>
-                found.Any(one => one.StartsWith(text, StringComparison.Ordinal)), TimeSpan.FromSeconds(30));
+        Task WarnsAsync(string text) =>
+            TestCluster.UntilAsync(
+                text,
+                () => ann.Status.Findings.Select(finding => finding.Text),
+                found => found.Any(one => one.StartsWith(text, StringComparison.Ordinal)),
+                TimeSpan.FromSeconds(30)
+            );
     }
 
     [Fact]
@@ -44,7 +53,11 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await using var db = await store.OpenAsync(SessionKind.Bulk);
         await db.RunAsync("INSERT INTO ac_backup VALUES(@folder, 1)", ("folder", $"former-container:{net.Folder}"));
 
-        Assert.Contains("on former-container", await new BackupFolder(store, net.Folder).VanishedAsync(db), StringComparison.Ordinal);
+        Assert.Contains(
+            "on former-container",
+            await new BackupFolder(store, net.Folder).VanishedAsync(db),
+            StringComparison.Ordinal
+        );
         Assert.Null(await new BackupFolder(store, $"{net.Folder}/other").VanishedAsync(db));
     }
 
@@ -54,9 +67,9 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         var calendar = new Calendar("0 30 * * * ?", TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin"));
         var midnight = new DateTimeOffset(2026, 10, 24, 22, 0, 0, TimeSpan.Zero);
 
-        Assert.All(
-            Enumerable.Range(0, 36).Select(step => midnight.AddMinutes(10 * step)),
-            moment => Assert.InRange(calendar.After(moment)!.Value, moment.AddSeconds(1), moment.AddHours(2)));
+        Assert.All(Enumerable.Range(0, 36).Select(step => midnight.AddMinutes(10 * step)), moment =>
+            Assert.InRange(calendar.After(moment)!.Value, moment.AddSeconds(1), moment.AddHours(2))
+        );
     }
 
     [Fact]
@@ -70,11 +83,26 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await ann.StopAsync();
         server.Execute("CREATE TABLE public.accounts()");
         var backups = Path.Combine(net.Folder, "backups");
-        var (code, said) = await ToolTests.RunAsync("backup", backups, "--store", $"postgres:{server.ConnectionString}");
-        Assert.True(code == 0 && said.Contains("not in the backup: the tables of the schema public", StringComparison.Ordinal), said);
+        var (code, said) = await ToolTests.RunAsync(
+            "backup",
+            backups,
+            "--store",
+            $"postgres:{server.ConnectionString}"
+        );
+        Assert.True(
+            code == 0 && said.Contains("not in the backup: the tables of the schema public", StringComparison.Ordinal),
+            said
+        );
         using var standby = server.Standby();
 
-        (code, said) = await ToolTests.RunAsync("backup", backups, "--keep", "1", "--store", $"postgres:{standby.ConnectionString}");
+        (code, said) = await ToolTests.RunAsync(
+            "backup",
+            backups,
+            "--keep",
+            "1",
+            "--store",
+            $"postgres:{standby.ConnectionString}"
+        );
 
         Assert.True(code == 1 && said.Contains("standby", StringComparison.Ordinal), $"{code}: {said}");
         Assert.Equal(2, Directory.GetDirectories(backups).Length);
@@ -86,8 +114,13 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         var share = Directory.CreateTempSubdirectory("actorcluster-files-");
-        await using (var site = await new FileSite(output, new() { Store = "folder", Folder = share.FullName }, server.ConnectionString)
-            .StartAsync())
+        await using (
+            var site = await new FileSite(
+                output,
+                new() { Store = "folder", Folder = share.FullName },
+                server.ConnectionString
+            ).StartAsync()
+        )
         {
             await site.MarkedAsync();
             using var standby = server.Standby();
@@ -99,7 +132,11 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
 
             Assert.True(code != 0 && said.Contains("standby", StringComparison.Ordinal), $"{code}: {said}");
             await site.ExpectAsync(file.Id, 5);
-            Assert.DoesNotContain("files prune", (await ToolTests.RunAsync(["check", .. options])).Said, StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "files prune",
+                (await ToolTests.RunAsync(["check", .. options])).Said,
+                StringComparison.Ordinal
+            );
         }
 
         share.Remove();
@@ -139,7 +176,8 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await using var migration = await ann.Node.Store.OpenAsync(SessionKind.Bulk);
         await migration.RunAsync("BEGIN; LOCK TABLE actorcluster.orders");
 
-        var (code, said) = await ToolTests.RunAsync("backup", net.Folder, "--store", $"postgres:{server.ConnectionString}")
+        var (code, said) = await ToolTests
+            .RunAsync("backup", net.Folder, "--store", $"postgres:{server.ConnectionString}")
             .WaitAsync(TestCluster.Patience);
 
         Assert.True(code != 0 && said.Contains("LOCK TABLE", StringComparison.Ordinal), said);
@@ -153,10 +191,13 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var program = Path.Combine(net.Folder, "pg_dump");
         await File.WriteAllTextAsync(program, "#!/bin/sh\necho 'pg_dump (PostgreSQL) 99.2 (Debian 99.2-1)'\n");
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         using var store = await WholeStore.OpenAsync(server.Store("chat"));
 
-        var refused = await Assert.ThrowsAsync<BackupException>(() => PostgresTools.ExpectVersionOfAsync(store, program, CancellationToken.None));
+        var refused = await Assert.ThrowsAsync<BackupException>(() =>
+            PostgresTools.ExpectVersionOfAsync(store, program, CancellationToken.None)
+        );
 
         Assert.Contains("has version 99 and the server", refused.Message, StringComparison.Ordinal);
     }
@@ -169,7 +210,8 @@ public sealed class UselessBackupTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var wrapper = Path.Combine(net.Folder, "pg_wrapper");
         await File.WriteAllTextAsync(wrapper, "#!/bin/sh\necho 'pg_dump (PostgreSQL) 99.2 (Debian 99.2-1)'\n");
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         var program = File.CreateSymbolicLink(Path.Combine(net.Folder, "pg_dump"), wrapper).FullName;
         using var store = await WholeStore.OpenAsync(server.Store("chat"));
 

@@ -37,7 +37,8 @@ public class ChatRoomRightsTests
     [InlineData("join bob; close ann", "say bob hi", "Closed")]
     [InlineData("close ann", "join bob", "Closed")]
     [InlineData("join bob; close ann; open ann", "say bob hi", "said hi")]
-    public void A_public_room_is_led_by_its_owner(string before, string command, string outcome) => Assert.Equal(outcome, Tell(After("", $"create ann; {before}"), command));
+    public void A_public_room_is_led_by_its_owner(string before, string command, string outcome) =>
+        Assert.Equal(outcome, Tell(After("", $"create ann; {before}"), command));
 
     [Theory]
     [InlineData("", "join ann", "NotInvited")] // Nobody has made it.
@@ -47,7 +48,8 @@ public class ChatRoomRightsTests
     [InlineData("create ann; invite ann bob; leave bob", "join bob", "NotInvited")] // He declined.
     [InlineData("create ann; invite ann bob; join bob; leave bob", "join bob", "NotInvited")]
     [InlineData("create ann; invite ann bob; ban ann bob", "join bob", "NotInvited")]
-    public void Into_a_private_room_one_comes_by_invitation(string before, string command, string outcome) => Assert.Equal(outcome, Tell(After(Private, before), command));
+    public void Into_a_private_room_one_comes_by_invitation(string before, string command, string outcome) =>
+        Assert.Equal(outcome, Tell(After(Private, before), command));
 
     [Theory]
     [InlineData("", "join eve", "NotInvited")]
@@ -57,7 +59,8 @@ public class ChatRoomRightsTests
     [InlineData("join ann", "join eve", "NotInvited")]
     [InlineData("join ann", "leave ann", "nothing")]
     [InlineData("join ann", "invite ann eve", "NotAllowed")]
-    public void A_conversation_is_for_two(string before, string command, string outcome) => Assert.Equal(outcome, Tell(After(s_direct, before), command));
+    public void A_conversation_is_for_two(string before, string command, string outcome) =>
+        Assert.Equal(outcome, Tell(After(s_direct, before), command));
 
     [Fact]
     public void A_room_of_before_there_were_owners_is_open_to_all_until_an_admin_makes_one()
@@ -66,7 +69,10 @@ public class ChatRoomRightsTests
         room.Restore(new RoomSnapshot("ann", [new RoomMember("ann", 1), new RoomMember("bob", 2)], []));
         Assert.Equal("NotAllowed", Tell(room, "ban ann bob"));
         Assert.Equal("joined eve", Tell(room, "join eve"));
-        Assert.Equal(RoomRefusal.NobodyThere, room.Decide(new ManageCommand("root", RoomAct.Owner, "eve") { IsAdmin = true }).Refusal);
+        Assert.Equal(
+            RoomRefusal.NobodyThere,
+            room.Decide(new ManageCommand("root", RoomAct.Owner, "eve") { IsAdmin = true }).Refusal
+        );
         room.Apply(room.Decide(new ManageCommand("root", RoomAct.Owner, "bob") { IsAdmin = true }).Event!, 3);
         Assert.Equal("ban bob ann", Tell(room, "ban bob ann"));
     }
@@ -77,7 +83,10 @@ public class ChatRoomRightsTests
         var room = After(Private, "create ann; say ann before; invite ann bob; join bob");
         Assert.Equal((1, 4), (room.ReadsFrom("ann"), room.ReadsFrom("bob")));
         Assert.Equal(1, After("", "create ann; say ann before; join bob").ReadsFrom("bob"));
-        Assert.Equal(RoomRefusal.NoSuchMessage, room.Decide(new ReactCommand("bob", 2, "👍") { Original = new SaidEvent("ann", "before") }).Refusal);
+        Assert.Equal(
+            RoomRefusal.NoSuchMessage,
+            room.Decide(new ReactCommand("bob", 2, "👍") { Original = new SaidEvent("ann", "before") }).Refusal
+        );
     }
 
     [Theory] // Who, what he does to ann's message | what comes of it
@@ -105,8 +114,15 @@ public class ChatRoomRightsTests
             _ => new ReactCommand(user, 7, words[1], IsOff: words[0] == "unreact"),
         };
         var decision = room.Decide(command with { Original = said });
-        Assert.Equal(outcome, decision.Event?.GetType().Name.Replace("Event", "") ?? (decision.Refusal == RoomRefusal.None ? "nothing" : $"{decision.Refusal}"));
-        Assert.Equal(user == "joe" ? RoomRefusal.NotInRoom : RoomRefusal.NoSuchMessage, room.Decide(command with { Original = said with { IsDeleted = true } }).Refusal);
+        Assert.Equal(
+            outcome,
+            decision.Event?.GetType().Name.Replace("Event", "")
+                ?? (decision.Refusal == RoomRefusal.None ? "nothing" : $"{decision.Refusal}")
+        );
+        Assert.Equal(
+            user == "joe" ? RoomRefusal.NotInRoom : RoomRefusal.NoSuchMessage,
+            room.Decide(command with { Original = said with { IsDeleted = true } }).Refusal
+        );
     }
 
     [Fact]
@@ -119,34 +135,46 @@ public class ChatRoomRightsTests
         var reacted = new ReactedEvent("bob", 1, "👍", IsOff: false).Apply(said, 6);
         Assert.Same(reacted, new ReactedEvent("bob", 1, "👍", IsOff: false).Apply(reacted, 6));
         Assert.Empty(new ReactedEvent("bob", 1, "👍", IsOff: true).Apply(reacted, 7).Reactions);
-        Assert.Equal(("", true), (new DeletedEvent("ann", 1).Apply(edited, 8) is var gone ? gone.Text : "", gone.IsDeleted));
+        Assert.Equal(
+            ("", true),
+            (new DeletedEvent("ann", 1).Apply(edited, 8) is var gone ? gone.Text : "", gone.IsDeleted)
+        );
     }
 
     private static ChatRoom After(string key, string commands)
     {
         var (room, seq) = (new ChatRoom(key), 0L);
         foreach (var command in commands.Split("; ", StringSplitOptions.RemoveEmptyEntries))
-            if (room.Decide(Parse(command)).Event is { } happened) room.Apply(happened, ++seq);
+            if (room.Decide(Parse(command)).Event is { } happened)
+                room.Apply(happened, ++seq);
         return room;
     }
 
-    private static RoomCommand Parse(string command) => command.Split(' ', 3) switch
-    {
-        ["create", var user] => new CreateCommand(user),
-        ["join", var user] => new JoinCommand(user),
-        ["leave", var user] => new LeaveCommand(user),
-        ["say", var user, var text] => new SayCommand(user, text),
-        [var act, var user, .. var whom] => new ManageCommand(user, Enum.Parse<RoomAct>(act, ignoreCase: true), whom is [var name] ? name : ""),
-        _ => throw new ArgumentException(command),
-    };
+    private static RoomCommand Parse(string command) =>
+        command.Split(' ', 3) switch
+        {
+            ["create", var user] => new CreateCommand(user),
+            ["join", var user] => new JoinCommand(user),
+            ["leave", var user] => new LeaveCommand(user),
+            ["say", var user, var text] => new SayCommand(user, text),
+            [var act, var user, .. var whom] => new ManageCommand(
+                user,
+                Enum.Parse<RoomAct>(act, ignoreCase: true),
+                whom is [var name] ? name : ""
+            ),
+            _ => throw new ArgumentException(command),
+        };
 
-    private static string Tell(ChatRoom room, string command) => room.Decide(Parse(command)) switch
-    {
-        { Event: SaidEvent said } => $"said {said.Text}",
-        { Event: ManagedEvent managed } => $"{managed.Act.ToString().ToLowerInvariant()} {managed.User} {managed.Whom}",
-        { Event: { } happened } => $"{happened.GetType().Name.Replace("Event", "").ToLowerInvariant()} {happened.User}",
-        { Refusal: not RoomRefusal.None } refused => refused.Refusal.ToString(),
-        { KnownSeq: > 0 } known => $"known {known.KnownSeq}",
-        _ => "nothing",
-    };
+    private static string Tell(ChatRoom room, string command) =>
+        room.Decide(Parse(command)) switch
+        {
+            { Event: SaidEvent said } => $"said {said.Text}",
+            { Event: ManagedEvent managed } =>
+                $"{managed.Act.ToString().ToLowerInvariant()} {managed.User} {managed.Whom}",
+            { Event: { } happened } =>
+                $"{happened.GetType().Name.Replace("Event", "").ToLowerInvariant()} {happened.User}",
+            { Refusal: not RoomRefusal.None } refused => refused.Refusal.ToString(),
+            { KnownSeq: > 0 } known => $"known {known.KnownSeq}",
+            _ => "nothing",
+        };
 }

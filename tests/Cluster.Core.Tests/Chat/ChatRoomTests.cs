@@ -8,12 +8,12 @@ public class ChatRoomTests
 {
     [Theory] // Commands that went before | the command | what comes of it
     [InlineData("", "create ann", "Created ann")]
-    [InlineData("", "join ann", "Created ann")]              // Whoever comes first makes the room.
+    [InlineData("", "join ann", "Created ann")] // Whoever comes first makes the room.
     [InlineData("", "leave ann", "nothing")]
-    [InlineData("", "say ann hi", "NotInRoom")]           // Of a room that nobody made, one is no member.
+    [InlineData("", "say ann hi", "NotInRoom")] // Of a room that nobody made, one is no member.
     [InlineData("create ann", "create ann", "RoomExists")]
     [InlineData("create ann", "create bob", "RoomExists")]
-    [InlineData("create ann", "join ann", "known 1")]         // Joining again answers the first join.
+    [InlineData("create ann", "join ann", "known 1")] // Joining again answers the first join.
     [InlineData("create ann", "join bob", "Joined bob")]
     [InlineData("create ann; join bob", "join bob", "known 2")]
     [InlineData("create ann", "leave ann", "Left ann")]
@@ -21,7 +21,7 @@ public class ChatRoomTests
     [InlineData("create ann; leave ann", "create bob", "RoomExists")] // Empty, but made.
     [InlineData("create ann; leave ann", "join bob", "Joined bob")]
     [InlineData("create ann", "say ann hi", "Said ann: hi")]
-    [InlineData("create ann", "say ann ", "Said ann: ")]      // The empty text is legal.
+    [InlineData("create ann", "say ann ", "Said ann: ")] // The empty text is legal.
     [InlineData("create ann", "say bob hi", "NotInRoom")]
     [InlineData("create ann; leave ann", "say ann hi", "NotInRoom")]
     [InlineData("create ann; join Ann", "leave Ann", "Left Ann")] // Names are compared by their characters.
@@ -33,14 +33,18 @@ public class ChatRoomTests
     {
         var room = After("create ann");
         Assert.NotNull(room.Decide(new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax))).Event);
-        Assert.Equal(RoomRefusal.TextTooLong, room.Decide(new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).Refusal);
+        Assert.Equal(
+            RoomRefusal.TextTooLong,
+            room.Decide(new SayCommand("ann", new string('x', ChatRoom.TextCharactersMax + 1))).Refusal
+        );
     }
 
     [Fact]
     public void A_full_room_takes_nobody_but_those_who_are_in_it()
     {
         var room = new ChatRoom();
-        for (var i = 1; i <= ChatRoom.MembersMax; i++) room.Apply(room.Decide(new JoinCommand($"u{i}")).Event!, i);
+        for (var i = 1; i <= ChatRoom.MembersMax; i++)
+            room.Apply(room.Decide(new JoinCommand($"u{i}")).Event!, i);
         Assert.Equal(RoomRefusal.RoomFull, room.Decide(new JoinCommand("late")).Refusal);
         Assert.Equal(5, room.Decide(new JoinCommand("u5")).KnownSeq);
         room.Apply(room.Decide(new LeaveCommand("u5")).Event!, ChatRoom.MembersMax + 1);
@@ -63,25 +67,28 @@ public class ChatRoomTests
     {
         var (room, seq) = (new ChatRoom(), 0L);
         foreach (var command in commands.Split("; ", StringSplitOptions.RemoveEmptyEntries))
-            if (room.Decide(Parse(command)).Event is { } happened) room.Apply(happened, ++seq);
+            if (room.Decide(Parse(command)).Event is { } happened)
+                room.Apply(happened, ++seq);
         return room;
     }
 
-    private static RoomCommand Parse(string command) => command.Split(' ', 3) switch
-    {
-        ["create", var user] => new CreateCommand(user),
-        ["join", var user] => new JoinCommand(user),
-        ["leave", var user] => new LeaveCommand(user),
-        ["say", var user, var text] => new SayCommand(user, text),
-        _ => throw new ArgumentException(command),
-    };
+    private static RoomCommand Parse(string command) =>
+        command.Split(' ', 3) switch
+        {
+            ["create", var user] => new CreateCommand(user),
+            ["join", var user] => new JoinCommand(user),
+            ["leave", var user] => new LeaveCommand(user),
+            ["say", var user, var text] => new SayCommand(user, text),
+            _ => throw new ArgumentException(command),
+        };
 
-    private static string Tell(RoomDecision decision) => decision switch
-    {
-        { Event: SaidEvent said } => $"Said {said.User}: {said.Text}",
-        { Event: { } happened } => $"{happened.GetType().Name.Replace("Event", "")} {happened.User}",
-        { Refusal: not RoomRefusal.None } => decision.Refusal.ToString(),
-        { KnownSeq: > 0 } => $"known {decision.KnownSeq}",
-        _ => "nothing",
-    };
+    private static string Tell(RoomDecision decision) =>
+        decision switch
+        {
+            { Event: SaidEvent said } => $"Said {said.User}: {said.Text}",
+            { Event: { } happened } => $"{happened.GetType().Name.Replace("Event", "")} {happened.User}",
+            { Refusal: not RoomRefusal.None } => decision.Refusal.ToString(),
+            { KnownSeq: > 0 } => $"known {decision.KnownSeq}",
+            _ => "nothing",
+        };
 }

@@ -17,26 +17,38 @@ public sealed class PinTests(ITestOutputHelper output)
     [InlineData("lobby", "bob", true, RoomRefusal.None)]
     [InlineData("lobby", "eve", false, RoomRefusal.NotInRoom)]
     [InlineData("direct", "bob", false, RoomRefusal.None)]
-    public void Owners_administrators_and_both_users_of_a_conversation_may_pin(string room, string user, bool isAdmin, RoomRefusal refusal)
+    public void Owners_administrators_and_both_users_of_a_conversation_may_pin(
+        string room,
+        string user,
+        bool isAdmin,
+        RoomRefusal refusal
+    )
     {
         var rules = Room(room == "direct" ? RoomKey.Direct("ann", "bob") : room);
 
         var decision = rules.Decide(new PinCommand(user, 3) { Original = s_message, IsAdmin = isAdmin });
 
-        Assert.Equal((refusal, refusal == RoomRefusal.None ? new PinnedEvent(user, 3, false) : null), (decision.Refusal, decision.Event));
+        Assert.Equal(
+            (refusal, refusal == RoomRefusal.None ? new PinnedEvent(user, 3, false) : null),
+            (decision.Refusal, decision.Event)
+        );
     }
 
     [Fact]
     public void A_room_keeps_its_newest_pins_through_a_snapshot()
     {
         var room = Room("lobby");
-        for (var seq = 1000; seq <= 1000 + PinnedMessages.Max; seq++) room.Apply(new PinnedEvent("ann", seq, IsOff: false), seq + 100);
+        for (var seq = 1000; seq <= 1000 + PinnedMessages.Max; seq++)
+            room.Apply(new PinnedEvent("ann", seq, IsOff: false), seq + 100);
         var (_, manifest, bytes) = RoomWire.Stored(room.Save([]));
 
         IRoomRules restored = new ChatRoom("lobby");
         restored.Restore(RoomWire.ReadSnapshot(manifest, bytes));
 
-        Assert.Equal(Enumerable.Range(1001, PinnedMessages.Max).Select(seq => (long)seq), ((PinnedMessages)restored.StateFor("ann")!).Seqs);
+        Assert.Equal(
+            Enumerable.Range(1001, PinnedMessages.Max).Select(seq => (long)seq),
+            ((PinnedMessages)restored.StateFor("ann")!).Seqs
+        );
     }
 
     [Fact]
@@ -61,7 +73,10 @@ public sealed class PinTests(ITestOutputHelper output)
         await nodes[0].CrashAsync();
         await nodes[1].ServesWithAsync();
 
-        Assert.Equal(["fourth", "edited"], (await nodes[1].Rooms.PinnedMessagesAsync("lobby")).Select(entry => entry.Text));
+        Assert.Equal(
+            ["fourth", "edited"],
+            (await nodes[1].Rooms.PinnedMessagesAsync("lobby")).Select(entry => entry.Text)
+        );
         var last = Assert.Single(await nodes[1].Rooms.HistoryAsync("lobby", unpinned.Seq - 1));
         Assert.Equal((RoomEntryKind.Pinned, seqs[2], true), (last.Kind, last.Of, last.IsOff));
     }
@@ -71,21 +86,27 @@ public sealed class PinTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka => ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
+            With = akka =>
+                ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
         };
         var nodes = await net.StartInOrderAsync("new", "old");
         var rooms = nodes[0].Rooms;
         await rooms.JoinAsync("lobby", "eve");
         var message = await rooms.SayAsync("lobby", "eve", "hello");
 
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() => rooms.PinMessageAsync("lobby", "eve", message.Seq));
+        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
+            rooms.PinMessageAsync("lobby", "eve", message.Seq)
+        );
 
         Assert.StartsWith("Node old runs an older release", rejected.Message, StringComparison.Ordinal);
         Assert.False(rejected.MayHaveTakenEffect);
         Assert.Empty(await rooms.HistoryAsync("lobby", message.Seq));
         await nodes[1].StopAsync();
-        await TestCluster.UntilAsync("all members know pins",
-            () => nodes[0].Node.MemberWithout(PinCodec.Capability), found => found is null);
+        await TestCluster.UntilAsync(
+            "all members know pins",
+            () => nodes[0].Node.MemberWithout(PinCodec.Capability),
+            found => found is null
+        );
         Assert.Equal(message.Seq + 1, (await rooms.PinMessageAsync("lobby", "eve", message.Seq)).Seq);
     }
 
@@ -96,7 +117,9 @@ public sealed class PinTests(ITestOutputHelper output)
         var starting = net.Start("ann", "Host=127.0.0.1;Port=1");
         await TestCluster.UntilAsync("it has begun", () => starting.Lives, found => found > 0);
 
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() => starting.Rooms.PinMessageAsync("lobby", "eve", 2));
+        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
+            starting.Rooms.PinMessageAsync("lobby", "eve", 2)
+        );
 
         Assert.Equal((true, false), (rejected.IsTransient, rejected.MayHaveTakenEffect));
     }
@@ -105,7 +128,8 @@ public sealed class PinTests(ITestOutputHelper output)
     {
         var room = new ChatRoom(key);
         room.Apply(new CreatedEvent("ann") { IsOwned = true }, 1);
-        if (RoomKey.KindOf(key) != RoomKind.Direct) room.Apply(new JoinedEvent("bob"), 2);
+        if (RoomKey.KindOf(key) != RoomKind.Direct)
+            room.Apply(new JoinedEvent("bob"), 2);
         return room;
     }
 }

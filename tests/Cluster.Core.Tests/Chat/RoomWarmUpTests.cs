@@ -17,9 +17,7 @@ public sealed class RoomWarmUpTests : TestKit, IClassFixture<PostgresWriterTests
     private readonly TestStore _store;
 
     public RoomWarmUpTests(PostgresWriterTests.Server server, ITestOutputHelper output)
-        : this(new TestStore(server.Postgres.Store(PostgresServer.NewSchema())), output)
-    {
-    }
+        : this(new TestStore(server.Postgres.Store(PostgresServer.NewSchema())), output) { }
 
     private RoomWarmUpTests(TestStore store, ITestOutputHelper output)
         : base(RoomActorTests.SetupOf(store), "test", output) => _store = store;
@@ -27,13 +25,21 @@ public sealed class RoomWarmUpTests : TestKit, IClassFixture<PostgresWriterTests
     [Fact]
     public async Task A_snapshot_that_comes_late_leaves_no_trace()
     {
-        var (journal, snapshots) = (_store.Address.Table(JournalSchema.Journal), _store.Address.Table(JournalSchema.Snapshots));
-        _store.Execute($"CREATE FUNCTION {snapshots}_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.3); RETURN NEW; END'; CREATE TRIGGER late BEFORE INSERT ON {snapshots} FOR EACH ROW EXECUTE FUNCTION {snapshots}_late()");
+        var (journal, snapshots) = (
+            _store.Address.Table(JournalSchema.Journal),
+            _store.Address.Table(JournalSchema.Snapshots)
+        );
+        _store.Execute(
+            $"CREATE FUNCTION {snapshots}_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.3); RETURN NEW; END'; CREATE TRIGGER late BEFORE INSERT ON {snapshots} FOR EACH ROW EXECUTE FUNCTION {snapshots}_late()"
+        );
         using var reader = new RoomJournal(_store.Address);
 
         await RoomWarmUp.RunAsync(Sys, "rehearsal", reader);
 
         await Task.Delay(TimeSpan.FromSeconds(1)); // For what is still under way.
-        Assert.Equal("0 0", _store.Execute($"SELECT (SELECT count(*) FROM {journal}) || ' ' || (SELECT count(*) FROM {snapshots})"));
+        Assert.Equal(
+            "0 0",
+            _store.Execute($"SELECT (SELECT count(*) FROM {journal}) || ' ' || (SELECT count(*) FROM {snapshots})")
+        );
     }
 }

@@ -17,7 +17,14 @@ public sealed class MirrorVerbTests : IDisposable
         await File.WriteAllTextAsync(secret, "the former secret\r\n");
 
         var (code, said) = await MirrorAsync(
-            "Berlin=10.0.0.1, 10.0.0.2", "10.0.0.3", "10.0.0.9/24", "--site", "https://Büro.example/", "--secret-file", secret);
+            "Berlin=10.0.0.1, 10.0.0.2",
+            "10.0.0.3",
+            "10.0.0.9/24",
+            "--site",
+            "https://Büro.example/",
+            "--secret-file",
+            secret
+        );
 
         Assert.True(code == 0, said);
         Assert.Equal("the former secret", Read("server2/secret"));
@@ -26,8 +33,13 @@ public sealed class MirrorVerbTests : IDisposable
         Assert.True(web.MatchesHostname("xn--bro-hoa.example") && web.MatchesHostname("10.0.0.9"));
         Assert.Equal(
             ["actorcluster-etcd.service", "ca.crt", "etcd.env", "host.crt", "host.key", "install.sh"],
-            Directory.GetFiles(At("witness")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
-        Assert.Contains("is not empty", (await MirrorAsync("10.0.0.1,10.0.0.2", "10.0.0.3", "10.0.0.9")).Said, StringComparison.Ordinal);
+            Directory.GetFiles(At("witness")).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
+        Assert.Contains(
+            "is not empty",
+            (await MirrorAsync("10.0.0.1,10.0.0.2", "10.0.0.3", "10.0.0.9")).Said,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -40,7 +52,12 @@ public sealed class MirrorVerbTests : IDisposable
     [InlineData("10.0.0.010,10.0.0.2", "10.0.0.3", "10.0.0.9", "IPv4 address")]
     [InlineData("127.0.0.1,10.0.0.2", "10.0.0.3", "10.0.0.9", "cannot reach")]
     [InlineData("$(id)=10.0.0.1,10.0.0.2", "10.0.0.3", "10.0.0.9", "letters, digits")]
-    public async Task A_wrong_host_is_named_and_nothing_is_written(string servers, string witness, string address, string cause)
+    public async Task A_wrong_host_is_named_and_nothing_is_written(
+        string servers,
+        string witness,
+        string address,
+        string cause
+    )
     {
         var (code, said) = await MirrorAsync(servers, witness, address);
 
@@ -53,6 +70,21 @@ public sealed class MirrorVerbTests : IDisposable
 
     private string Read(string path) => File.ReadAllText(At(path));
 
-    private Task<(int Code, string Said)> MirrorAsync(string servers, string witness, string address, params string[] more) =>
-        ToolTests.RunAsync(["mirror", At(""), "--servers", servers, "--witness", witness, "--address", address, .. more]);
+    private Task<(int Code, string Said)> MirrorAsync(
+        string servers,
+        string witness,
+        string address,
+        params string[] more
+    ) =>
+        ToolTests.RunAsync([
+            "mirror",
+            At(""),
+            "--servers",
+            servers,
+            "--witness",
+            witness,
+            "--address",
+            address,
+            .. more,
+        ]);
 }

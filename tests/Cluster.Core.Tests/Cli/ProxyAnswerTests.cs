@@ -11,7 +11,10 @@ public sealed class ProxyAnswerTests
     [InlineData(502, "its proxy has got no answer from a node (502)")]
     [InlineData(504, "its proxy has got no answer from a node (504)")]
     [InlineData(404, "must call MapClusterCentre")]
-    public async Task The_tool_tells_a_proxy_without_nodes_from_a_server_without_the_control_centre(int status, string text)
+    public async Task The_tool_tells_a_proxy_without_nodes_from_a_server_without_the_control_centre(
+        int status,
+        string text
+    )
     {
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
@@ -21,8 +24,11 @@ public sealed class ProxyAnswerTests
         var call = ToolTests.RunAsync("tasks", "--url", $"{proxy.LocalEndpoint}", "--secret-file", secret);
         using var connection = await proxy.AcceptTcpClientAsync().WaitAsync(TestCluster.Patience);
         using var request = new StreamReader(connection.GetStream());
-        while (await request.ReadLineAsync() is [_, ..]) continue;
-        await connection.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status} No\r\nContent-Length: 0\r\n\r\n"));
+        while (await request.ReadLineAsync() is [_, ..])
+            continue;
+        await connection
+            .GetStream()
+            .WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status} No\r\nContent-Length: 0\r\n\r\n"));
         var (code, said) = await call;
         File.Delete(secret);
 

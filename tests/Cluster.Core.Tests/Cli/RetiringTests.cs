@@ -17,7 +17,12 @@ public sealed class RetiringTests(ITestOutputHelper output)
 
         await nodes[0].DoAsync("forget", "node=Bob");
 
-        Assert.Equal(["ann"], (await ToolTests.JsonAsync("status", "--store", net.Store))["members"]!.AsArray().Select(member => (string?)member!["name"]));
+        Assert.Equal(
+            ["ann"],
+            (await ToolTests.JsonAsync("status", "--store", net.Store))["members"]!
+                .AsArray()
+                .Select(member => (string?)member!["name"])
+        );
         await nodes[0].CrashAsync();
         Assert.Equal(1, (await ToolTests.RunAsync("status", "--store", net.Store)).Code);
     }

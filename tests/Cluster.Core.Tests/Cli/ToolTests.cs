@@ -39,18 +39,21 @@ public sealed class ToolTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output);
         var ann = (await net.StartInOrderAsync("ann"))[0];
-        foreach (var user in new[] { "eve", "fay", "gus" }) await ann.Rooms.JoinAsync("[red]raku", user);
+        foreach (var user in new[] { "eve", "fay", "gus" })
+            await ann.Rooms.JoinAsync("[red]raku", user);
         Assert.Equal("up", (string?)(await JsonAsync("status", "--store", net.Store))["members"]![0]!["status"]);
         Assert.Equal((0, "clean: 3 events read\n"), await RunAsync("check", "--store", $" SQLite: {net.Store}"));
         Assert.Equal(3, (int?)(await JsonAsync("check", "--store", net.Store))["journalRows"]);
 
         await ann.CrashAsync();
         using var store = new TestStore(ann.Node.Store);
-        store.Execute("""
+        store.Execute(
+            """
             PRAGMA legacy_alter_table = ON;
             CREATE TABLE copy AS SELECT * FROM ac_journal WHERE sequence_number <> 2; DROP TABLE ac_journal; ALTER TABLE copy RENAME TO ac_journal;
             UPDATE ac_journal SET persistence_id = persistence_id || char(27) || '[2J'
-            """);
+            """
+        );
 
         var (noneUp, status) = await RunAsync("status", "--store", net.Store, "--json");
         Assert.Equal(1, noneUp);
@@ -59,7 +62,10 @@ public sealed class ToolTests(ITestOutputHelper output)
         Assert.All(["name", "inc", "link", "clients", "downReason"], released => Assert.NotNull(member[released]));
         var (code, said) = await RunAsync("check", "--store", net.Store);
         Assert.Equal(1, code);
-        Assert.Matches(@"ac_journal has no unique key.*\n.*room/\[red]raku \[2J has lost events: there are 2 from 1 to 3", said);
+        Assert.Matches(
+            @"ac_journal has no unique key.*\n.*room/\[red]raku \[2J has lost events: there are 2 from 1 to 3",
+            said
+        );
     }
 
     [Fact]
@@ -74,7 +80,8 @@ public sealed class ToolTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_former_verb_behind_a_flag_is_not_taken_for_done() => Assert.True(FormerTool.IsMeant(["--json", "recover"]));
+    public void A_former_verb_behind_a_flag_is_not_taken_for_done() =>
+        Assert.True(FormerTool.IsMeant(["--json", "recover"]));
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
     {
@@ -84,7 +91,8 @@ public sealed class ToolTests(ITestOutputHelper output)
 
     internal static async Task<JsonNode> JsonAsync(params string[] words)
     {
-        using StringWriter output = new(), error = new();
+        using StringWriter output = new(),
+            error = new();
         var code = await Tool.RunAsync([.. words, "--json"], output, error);
         Assert.True(code == 0, $"{output}{error}");
         return JsonNode.Parse(output.ToString())!;

@@ -40,12 +40,15 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka => ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
+            With = akka =>
+                ClusterNode.Of(akka).State.Capabilities.RemoveWhere(_ => ClusterNode.Of(akka).State.Name == "old"),
         };
         var rooms = (await net.StartInOrderAsync("new", "old"))[0].Rooms;
         await rooms.JoinAsync("lobby", "eve");
 
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() => rooms.SendAsync("lobby", "eve", new("card") { Data = s_open }));
+        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
+            rooms.SendAsync("lobby", "eve", new("card") { Data = s_open })
+        );
         await Assert.ThrowsAsync<ChatRoomException>(() => rooms.PostSystemMessageAsync("lobby", new("hello")));
 
         Assert.Equal((true, false), (rejected.IsTransient, rejected.MayHaveTakenEffect));
@@ -54,7 +57,10 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
 
     private static async Task MessagesCarryDataAsync(IChatRooms rooms, StoreAddress store)
     {
-        Assert.Equal(RoomRefusal.NotInRoom, (await rooms.PostSystemMessageAsync("shop", new("nobody is here"))).Refusal);
+        Assert.Equal(
+            RoomRefusal.NotInRoom,
+            (await rooms.PostSystemMessageAsync("shop", new("nobody is here"))).Refusal
+        );
         await rooms.JoinAsync("shop", "eve");
         var card = (await rooms.SendAsync("shop", "eve", new("Order 17") { Type = "order", Data = s_open })).Seq;
         await rooms.PostSystemMessageAsync("shop", new("Shipped") { ReplyTo = card });
@@ -63,14 +69,19 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
         await rooms.EditAsync("shop", "eve", card, "Order 17!");
 
         var history = await rooms.HistoryAsync("shop", after: 1);
-        Assert.Equal(("order", $"{s_paid}", true, "👍"), (history[0].Type, $"{history[0].Data}", history[0].IsEdited, history[0].Reactions.Single().Emoji));
+        Assert.Equal(
+            ("order", $"{s_paid}", true, "👍"),
+            (history[0].Type, $"{history[0].Data}", history[0].IsEdited, history[0].Reactions.Single().Emoji)
+        );
         Assert.Equal((true, "", card), (history[1].IsSystem, history[1].User, history[1].Of));
         Assert.Equal(["", $"{s_paid}"], history.TakeLast(2).Select(edit => $"{edit.Data}"));
         Assert.Equal(history, await rooms.HistoryAsync("shop", after: 1));
 
         await rooms.DeleteAsync("shop", "eve", card);
         var rows = await new StoreReader(store).ReadAsync(
-            new($"SELECT message FROM {store.Table("ac_journal")}"), row => Encoding.UTF8.GetString(row.GetFieldValue<byte[]>(0)));
+            new($"SELECT message FROM {store.Table("ac_journal")}"),
+            row => Encoding.UTF8.GetString(row.GetFieldValue<byte[]>(0))
+        );
         Assert.DoesNotContain(rows, row => row.Contains("order", StringComparison.Ordinal));
         var large = JsonElement.Parse($"\"{new string('x', 8_200)}\"");
         await Assert.ThrowsAsync<ArgumentException>(() => rooms.SendAsync("shop", "eve", new("") { Data = large }));
@@ -88,12 +99,29 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
         await rooms.DoAsync(team, "eve", RoomAct.Close);
         Assert.Equal(RoomRefusal.Closed, (await rooms.SetDataAsync(team, "eve", "", null)).Refusal);
 
-        Assert.Equal(new RoomInfo(team) { Title = "Team", Topic = "Plans", Type = "support", Data = s_open, Members = 1, Head = 3 }, await rooms.InfoAsync(team));
+        Assert.Equal(
+            new RoomInfo(team)
+            {
+                Title = "Team",
+                Topic = "Plans",
+                Type = "support",
+                Data = s_open,
+                Members = 1,
+                Head = 3,
+            },
+            await rooms.InfoAsync(team)
+        );
         Assert.Null(await rooms.InfoAsync("nowhere"));
         Assert.Equal("support", (await rooms.RoomsOfAsync("eve")).Single(own => own.Room == team).Type);
-        Assert.Equal([new("eve", RoomRole.Owner), new MemberRole("kim", RoomRole.Member)], await rooms.RolesAsync("shop"));
+        Assert.Equal(
+            [new("eve", RoomRole.Owner), new MemberRole("kim", RoomRole.Member)],
+            await rooms.RolesAsync("shop")
+        );
         var first = await rooms.ListAsync(limit: 2);
-        Assert.Equal([direct, team, "shop"], first.Concat(await rooms.ListAsync(first[^1].Room, limit: 2)).Select(room => room.Room));
+        Assert.Equal(
+            [direct, team, "shop"],
+            first.Concat(await rooms.ListAsync(first[^1].Room, limit: 2)).Select(room => room.Room)
+        );
     }
 
     private static async Task FilesAreAttachedAsync(IChatRooms rooms)
@@ -102,23 +130,36 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
         new Random(7).NextBytes(content);
         var file = await rooms.UploadAsync("shop", "eve", "invoice.bin", content);
 
-        Assert.Equal(RoomRefusal.NoSuchFile, (await rooms.SendAsync("shop", "kim", new("stolen") { Files = [file] })).Refusal);
+        Assert.Equal(
+            RoomRefusal.NoSuchFile,
+            (await rooms.SendAsync("shop", "kim", new("stolen") { Files = [file] })).Refusal
+        );
         await rooms.SendAsync("shop", "eve", new("here") { Files = [file] });
 
         Assert.Equal([file], Assert.Single(await rooms.HistoryBeforeAsync("shop", limit: 1)).Files);
         Assert.Equal(content, await rooms.DownloadAsync("shop", file.Id));
         Assert.Null(await rooms.DownloadAsync(RoomName.Private("team"), file.Id));
-        Assert.False((await Assert.ThrowsAsync<ChatRoomException>(() => rooms.UploadAsync("shop", "stranger", "a.txt", content))).IsTransient);
+        Assert.False(
+            (
+                await Assert.ThrowsAsync<ChatRoomException>(() =>
+                    rooms.UploadAsync("shop", "stranger", "a.txt", content)
+                )
+            ).IsTransient
+        );
     }
 
     private static async Task HistoryIsPagedBackwardsAsync(IChatRooms rooms)
     {
         await rooms.JoinAsync("long", "eve");
-        for (var i = 2; i <= 7; i++) await rooms.SayAsync("long", "eve", $"Line {i}");
+        for (var i = 2; i <= 7; i++)
+            await rooms.SayAsync("long", "eve", $"Line {i}");
 
         Assert.Equal([5, 6, 7], (await rooms.HistoryBeforeAsync("long", limit: 3)).Select(entry => entry.Seq));
         Assert.Equal([1], (await rooms.HistoryBeforeAsync("long", before: 2, limit: 3)).Select(entry => entry.Seq));
         Assert.Empty(await rooms.HistoryBeforeAsync("long", before: 1));
-        Assert.Equal([4, 3], (await rooms.SearchRoomAsync("long", "line", before: 5, limit: 2)).Select(entry => entry.Seq));
+        Assert.Equal(
+            [4, 3],
+            (await rooms.SearchRoomAsync("long", "line", before: 5, limit: 2)).Select(entry => entry.Seq)
+        );
     }
 }

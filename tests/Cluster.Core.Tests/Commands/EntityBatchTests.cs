@@ -19,7 +19,8 @@ namespace ActorCluster.Tests.Commands;
 /// <summary>A node's side of the mail. The test plays its shard region, and a node in a second actor system.</summary>
 public sealed class EntityBatchTests : TestKit, INodeView
 {
-    private const string Settings = "akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
+    private const string Settings =
+        "akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(20);
 
     private readonly TestStore _store = new();
@@ -32,7 +33,11 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public EntityBatchTests(ITestOutputHelper output)
         : base(SetupOf(), "test", output)
     {
-        _host = new ChatHost(this, new RoomSettings { AskTimeout = TimeSpan.FromMinutes(1) }, new RoomJournal(_store.Address));
+        _host = new ChatHost(
+            this,
+            new RoomSettings { AskTimeout = TimeSpan.FromMinutes(1) },
+            new RoomJournal(_store.Address)
+        );
         _other = CreateTestProbe(_far);
     }
 
@@ -46,14 +51,24 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task Calls_wait_for_their_shard_and_go_to_its_node_together_in_order()
     {
         _host.Start(Sys, TestActor, null);
-        var rooms = Enumerable.Range(0, 100_000).Select(i => $"room{i}").Where(room => ChatRoomRegion.ShardOf(room) == "7").Take(50).ToList();
-        foreach (var room in rooms) _ = SayAsync(room);
+        var rooms = Enumerable
+            .Range(0, 100_000)
+            .Select(i => $"room{i}")
+            .Where(room => ChatRoomRegion.ShardOf(room) == "7")
+            .Take(50)
+            .ToList();
+        foreach (var room in rooms)
+            _ = SayAsync(room);
         await ExpectMsgAsync<LocateEntity>(Soon);
         await FromOtherAsync(new EntityLocated(rooms[0]));
 
         var mails = new List<EntityBatch>();
-        while (mails.Sum(mail => mail.Items.Count) < rooms.Count) mails.Add(await ToOtherAsync());
-        Assert.Equal(rooms, mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Key).Take(rooms.Count));
+        while (mails.Sum(mail => mail.Items.Count) < rooms.Count)
+            mails.Add(await ToOtherAsync());
+        Assert.Equal(
+            rooms,
+            mails.SelectMany(mail => mail.Items).Cast<RoomCall>().Select(call => call.Key).Take(rooms.Count)
+        );
     }
 
     [Fact]
@@ -69,8 +84,12 @@ public sealed class EntityBatchTests : TestKit, INodeView
         while (await ReceiveOneAsync(Soon) is var next && next is LocateEntity or RoomCall && !reply.IsCompleted)
         {
             var said = new RoomReply(RoomRefusal.None, 5, 1);
-            LastSender.Tell(next is RoomCall call ? new EntityAnswers([new(call.Number, said)]) : new EntityLocated("raku"), LastSender);
-            if (next is RoomCall) break;
+            LastSender.Tell(
+                next is RoomCall call ? new EntityAnswers([new(call.Number, said)]) : new EntityLocated("raku"),
+                LastSender
+            );
+            if (next is RoomCall)
+                break;
         }
         Assert.Equal(5, (await reply.WaitAsync(Soon)).Seq);
     }
@@ -82,7 +101,10 @@ public sealed class EntityBatchTests : TestKit, INodeView
         var first = SayAsync("raku");
         await FromOtherAsync(new EntityLocated("raku"));
         var call = (RoomCall)(await ToOtherAsync()).Items[0];
-        (await HostAsync()).Tell(new EntityBatch(1, [new EntityAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]), CreateTestProbe(_far));
+        (await HostAsync()).Tell(
+            new EntityBatch(1, [new EntityAnswers([new(call.Number, new RoomReply(RoomRefusal.None, 5, 1))])]),
+            CreateTestProbe(_far)
+        );
         await first.WaitAsync(Soon);
 
         _ = SayAsync("raku");
@@ -102,10 +124,14 @@ public sealed class EntityBatchTests : TestKit, INodeView
             async () =>
             {
                 await FromOtherAsync(new EntityBatch(0, [call]));
-                var mail = await _other.FishForMessageAsync<EntityBatch>(mail => mail.Items.Count > 0, TimeSpan.FromSeconds(1));
+                var mail = await _other.FishForMessageAsync<EntityBatch>(
+                    mail => mail.Items.Count > 0,
+                    TimeSpan.FromSeconds(1)
+                );
                 Assert.Equal(HostFailure.Unavailable, ((EntityAnswers)mail.Items[0]).Items[0].Failure?.Kind);
             },
-            Soon);
+            Soon
+        );
     }
 
     [Fact]
@@ -137,11 +163,17 @@ public sealed class EntityBatchTests : TestKit, INodeView
         var listener = new Listener();
         _host.Follow("raku", listener);
         await FromOtherAsync(new EntityBatch(1, [new EntitySubscribed("raku", 4, 1)]));
-        await FromOtherAsync(new EntityBatch(2, [new EntityEvents("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])]));
+        await FromOtherAsync(
+            new EntityBatch(2, [new EntityEvents("raku", [new RoomItem(5, new SaidEvent("ann", "hi"), 0)])])
+        );
         await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5"], listener.Heard), Soon);
 
-        if (what == "the node ends") _far.Stop(_other);
-        else await FromOtherAsync(what == "a mail is lost" ? new EntityBatch(4, []) : new EntityBatch(3, [new SubscriptionEnded("raku")]));
+        if (what == "the node ends")
+            _far.Stop(_other);
+        else
+            await FromOtherAsync(
+                what == "a mail is lost" ? new EntityBatch(4, []) : new EntityBatch(3, [new SubscriptionEnded("raku")])
+            );
         await AwaitAssertAsync(() => Assert.Equal(["following 4", "news 5", "gone"], listener.Heard), Soon);
     }
 
@@ -159,10 +191,17 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public void Mail_is_split_to_fit_the_frames_of_the_stock_transport()
     {
         var text = new string('語', 4_000);
-        List<IWire> items = [.. Enumerable.Range(1, 200).Select(seq => new EntityEvents($"room{seq}", [new RoomItem(seq, new SaidEvent("ann", text), 0)]))];
+        List<IWire> items =
+        [
+            .. Enumerable
+                .Range(1, 200)
+                .Select(seq => new EntityEvents($"room{seq}", [new RoomItem(seq, new SaidEvent("ann", text), 0)])),
+        ];
         var mails = FrameBudget.Split(items, FrameBudget.SizeOf).ToList();
         Assert.Equal(items, mails.SelectMany(some => some));
-        Assert.All(mails, some => Assert.InRange(RoomWire.Stored(new EntityBatch(1, some)).Bytes.Length, 1, FrameBudget.Bytes));
+        Assert.All(mails, some =>
+            Assert.InRange(RoomWire.Stored(new EntityBatch(1, some)).Bytes.Length, 1, FrameBudget.Bytes)
+        );
     }
 
     [Fact]
@@ -171,15 +210,23 @@ public sealed class EntityBatchTests : TestKit, INodeView
         var call = new RoomCall("raku", 1, new SayCommand("ann", "hi"), new CommandId(new ClientId(2), 3), 2);
         IWire[] items =
         [
-            call, new EntityCallBundle([call]), new RoomQuery("raku", 4, "ann", true), new EntitySubscribe("raku", Stop: true), new LocateEntity("raku"),
+            call,
+            new EntityCallBundle([call]),
+            new RoomQuery("raku", 4, "ann", true),
+            new EntitySubscribe("raku", Stop: true),
+            new LocateEntity("raku"),
             new RoomTyping("raku", "ann"),
-            new EntityAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]), new EntitySubscribed("raku", 7, 8),
+            new EntityAnswers([new(1, new RoomReply(RoomRefusal.None, 5, 6))]),
+            new EntitySubscribed("raku", 7, 8),
             new EntityEvents("raku", [new RoomItem(9, new SaidEvent("ann", "hi"), 10)]),
         ];
         var (_, manifest, bytes) = RoomWire.Stored(new EntityBatch(11, [.. items, new SubscriptionEnded("raku")]));
         var read = (EntityBatch)RoomWire.Types.Single(type => type.Manifests.Contains(manifest)).Read(manifest, bytes);
         Assert.Equal((11, new SubscriptionEnded("raku")), (read.Number, read.Items[^1]));
-        Assert.Equal(items.Select(item => RoomWire.Stored(item).Bytes), read.Items.SkipLast(1).Select(item => RoomWire.Stored(item).Bytes));
+        Assert.Equal(
+            items.Select(item => RoomWire.Stored(item).Bytes),
+            read.Items.SkipLast(1).Select(item => RoomWire.Stored(item).Bytes)
+        );
     }
 
     protected override void AfterAll()
@@ -190,17 +237,28 @@ public sealed class EntityBatchTests : TestKit, INodeView
         _store.Dispose();
     }
 
-    private static Akka.Actor.Setup.ActorSystemSetup SetupOf() => BootstrapSetup.Create()
-        .WithConfig(Akka.Configuration.ConfigurationFactory.ParseString(Settings).WithFallback(DefaultConfig)).And(WireSerializer.Setup(RoomWire.Types));
+    private static Akka.Actor.Setup.ActorSystemSetup SetupOf() =>
+        BootstrapSetup
+            .Create()
+            .WithConfig(Akka.Configuration.ConfigurationFactory.ParseString(Settings).WithFallback(DefaultConfig))
+            .And(WireSerializer.Setup(RoomWire.Types));
 
     private Task<RoomReply> SayAsync(string room) =>
-        _host.ExecuteAsync(room, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), ++_id), IRoomHost.Unordered);
+        _host.ExecuteAsync(
+            room,
+            new SayCommand("ann", "hi"),
+            new CommandId(new ClientId(7), ++_id),
+            IRoomHost.Unordered
+        );
 
-    private Task<IActorRef> HostAsync() => _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.Holder}").ResolveOne(Soon);
+    private Task<IActorRef> HostAsync() =>
+        _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.Holder}")
+            .ResolveOne(Soon);
 
     private async Task FromOtherAsync(object message) => (await HostAsync()).Tell(message, _other);
 
-    private async Task<EntityBatch> ToOtherAsync() => (EntityBatch)await _other.FishForMessageAsync(message => message is EntityBatch { Number: 0 }, Soon);
+    private async Task<EntityBatch> ToOtherAsync() =>
+        (EntityBatch)await _other.FishForMessageAsync(message => message is EntityBatch { Number: 0 }, Soon);
 
     private sealed class Listener : IEntityListener
     {

@@ -22,10 +22,18 @@ public sealed class EntityCallsTests : TestKit
     private readonly ChatHost _host;
 
     public EntityCallsTests(ITestOutputHelper output)
-        : base("akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }", "test", output)
+        : base(
+            "akka { actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }",
+            "test",
+            output
+        )
     {
         _journal = new RoomJournal(_store.Address);
-        _host = new ChatHost(new Served(), new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 }, _journal);
+        _host = new ChatHost(
+            new Served(),
+            new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 },
+            _journal
+        );
     }
 
     [Fact]
@@ -75,7 +83,8 @@ public sealed class EntityCallsTests : TestKit
         _host.Start(Sys, Region(), null);
         var reply = SayAsync();
         while (!reply.IsCompleted)
-            if (await ReceiveOneAsync(TimeSpan.FromMilliseconds(100)) is RoomCall call && answer is { } kind) Answer(Failed(call, kind));
+            if (await ReceiveOneAsync(TimeSpan.FromMilliseconds(100)) is RoomCall call && answer is { } kind)
+                Answer(Failed(call, kind));
         Assert.Equal(told, (await Assert.ThrowsAsync<HostException>(() => reply)).Kind);
     }
 
@@ -83,7 +92,10 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_command_that_came_before_its_predecessor_waits_for_it()
     {
         _host.Start(Sys, Region(), null);
-        var (first, second) = (_host.ExecuteAsync("raku", new SayCommand("ann", "1"), Id with { Sequence = 1 }, 0), SayAsync(after: 1));
+        var (first, second) = (
+            _host.ExecuteAsync("raku", new SayCommand("ann", "1"), Id with { Sequence = 1 }, 0),
+            SayAsync(after: 1)
+        );
         var (early, late) = (await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>());
         Answer(Failed(late, HostFailure.OutOfOrder));
         Answer(Failed(late, HostFailure.OutOfOrder));
@@ -98,7 +110,8 @@ public sealed class EntityCallsTests : TestKit
     public async Task Too_many_calls_to_a_room_are_refused_at_once()
     {
         _host.Start(Sys, Region(), null);
-        for (var i = 0; i < 3; i++) _ = SayAsync();
+        for (var i = 0; i < 3; i++)
+            _ = SayAsync();
         Assert.Equal(HostFailure.Busy, (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Kind);
     }
 
@@ -116,7 +129,9 @@ public sealed class EntityCallsTests : TestKit
     public async Task What_the_program_does_not_host_is_told()
     {
         _host.Start(Sys, null, null);
-        var refused = await Assert.ThrowsAsync<ChatRoomException>(() => new ChatRoomClient(_host).JoinAsync("raku", "ann"));
+        var refused = await Assert.ThrowsAsync<ChatRoomException>(() =>
+            new ChatRoomClient(_host).JoinAsync("raku", "ann")
+        );
         Assert.False(refused.MayHaveTakenEffect);
         Assert.False(refused.IsTransient);
         await Assert.ThrowsAsync<ChatRoomException>(() => new PresenceClient(_host).IsOnlineAsync("ann"));
@@ -130,7 +145,12 @@ public sealed class EntityCallsTests : TestKit
         _ = client.SayAsync("raku", "ann", "hi", key);
         _ = client.SayAsync("raku", "ann", "hi", key);
         _ = client.SayAsync("raku", "ann", "hi");
-        var calls = new[] { await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>(), await ExpectMsgAsync<RoomCall>() };
+        var calls = new[]
+        {
+            await ExpectMsgAsync<RoomCall>(),
+            await ExpectMsgAsync<RoomCall>(),
+            await ExpectMsgAsync<RoomCall>(),
+        };
         Assert.Equal(calls[0].Id, calls[1].Id);
         Assert.NotEqual(calls[0].Id, calls[2].Id);
     }
@@ -144,8 +164,16 @@ public sealed class EntityCallsTests : TestKit
 
         _journal.Health.Saw(new SqliteException("database is locked", 5));
 
-        Assert.Contains("write lock", (await Assert.ThrowsAsync<HostException>(() => reply)).Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("write lock", (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "write lock",
+            (await Assert.ThrowsAsync<HostException>(() => reply)).Message,
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            "write lock",
+            (await Assert.ThrowsAsync<HostException>(() => SayAsync())).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -166,7 +194,8 @@ public sealed class EntityCallsTests : TestKit
         _store.Dispose();
     }
 
-    private static EntityAnswer Failed(RoomCall call, HostFailure kind) => new(call.Number, null, new EntityFailure(kind, "so"));
+    private static EntityAnswer Failed(RoomCall call, HostFailure kind) =>
+        new(call.Number, null, new EntityFailure(kind, "so"));
 
     private Task<RoomReply> SayAsync(long after = IRoomHost.Unordered) =>
         _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
@@ -181,8 +210,11 @@ public sealed class EntityCallsTests : TestKit
     {
         protected override void OnReceive(object message)
         {
-            if (message is LocateEntity locate) Sender.Tell(new EntityLocated(locate.Key), Sender);
-            else foreach (var one in message is EntityCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message]) rooms.Forward(one);
+            if (message is LocateEntity locate)
+                Sender.Tell(new EntityLocated(locate.Key), Sender);
+            else
+                foreach (var one in message is EntityCallBundle bundle ? bundle.Calls : (IEnumerable<object>)[message])
+                    rooms.Forward(one);
         }
     }
 

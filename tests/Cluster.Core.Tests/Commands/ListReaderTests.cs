@@ -7,7 +7,10 @@ namespace ActorCluster.Tests.Commands;
 
 public sealed class ListReaderTests
 {
-    private static readonly OwnRoom[] s_thousand = [.. Enumerable.Range(0, 1_000).Select(number => new OwnRoom($"room{number}", 1, RoomRole.Member))];
+    private static readonly OwnRoom[] s_thousand =
+    [
+        .. Enumerable.Range(0, 1_000).Select(number => new OwnRoom($"room{number}", 1, RoomRole.Member)),
+    ];
 
     private readonly FakeTimeProvider _clock = new();
     private int _reads;
@@ -23,7 +26,8 @@ public sealed class ListReaderTests
                 await database.Task;
                 return s_thousand[..number];
             },
-            _clock);
+            _clock
+        );
 
         var tabs = Enumerable.Range(0, 20).Select(_ => lists.ReadAsync("ann", default)).ToList();
         database.SetResult();
@@ -41,7 +45,8 @@ public sealed class ListReaderTests
         var lists = new ListReader((_, _) => Task.FromResult<IReadOnlyList<OwnRoom>?>(s_thousand[..rooms]), _clock);
 
         Task asked;
-        while ((asked = lists.ReadAsync("ann", new ListPart(skip))).IsCompleted) _reads++;
+        while ((asked = lists.ReadAsync("ann", new ListPart(skip))).IsCompleted)
+            _reads++;
 
         Assert.Equal(atOnce, _reads);
         Assert.True(lists.ReadAsync("bob", default).IsCompleted);
@@ -52,7 +57,10 @@ public sealed class ListReaderTests
     [Fact]
     public async Task A_read_that_fails_does_not_hold_up_the_next()
     {
-        var lists = new ListReader((_, _) => _reads++ == 0 ? throw new InvalidDataException() : Task.FromResult<IReadOnlyList<OwnRoom>?>([]), _clock);
+        var lists = new ListReader(
+            (_, _) => _reads++ == 0 ? throw new InvalidDataException() : Task.FromResult<IReadOnlyList<OwnRoom>?>([]),
+            _clock
+        );
 
         await Assert.ThrowsAsync<InvalidDataException>(() => lists.ReadAsync("ann", default));
 

@@ -13,14 +13,17 @@ public sealed class ListeningTests
         await using var node = await RoomNode.StartAsync(store.Address);
         var rooms = node.Client;
         await rooms.JoinAsync("raku", "ann");
-        for (var i = 2; i <= 300; i++) await rooms.SayAsync("raku", "ann", $"{i}");
+        for (var i = 2; i <= 300; i++)
+            await rooms.SayAsync("raku", "ann", $"{i}");
 
         var heard = new List<RoomEntry>();
         await foreach (var entry in rooms.ListenAsync("raku", after: 1))
         {
             heard.Add(entry);
-            if (entry.Seq == 250) _ = rooms.SayAsync("raku", "ann", "301");
-            if (entry.Seq == 301) break;
+            if (entry.Seq == 250)
+                _ = rooms.SayAsync("raku", "ann", "301");
+            if (entry.Seq == 301)
+                break;
         }
         Assert.Equal(Enumerable.Range(2, 300).Select(i => ((long)i, $"{i}")), heard.Select(h => (h.Seq, h.Text)));
     }
@@ -34,7 +37,8 @@ public sealed class ListeningTests
 
         await using var listening = node.Client.ListenAsync("raku").GetAsyncEnumerator();
         var next = listening.MoveNextAsync().AsTask();
-        for (var i = 0; !next.IsCompleted; i++) await node.Client.SayAsync("raku", "ann", "hi"); // Until it has begun.
+        for (var i = 0; !next.IsCompleted; i++)
+            await node.Client.SayAsync("raku", "ann", "hi"); // Until it has begun.
         Assert.True(await next);
         Assert.Equal("hi", listening.Current.Text);
     }

@@ -13,22 +13,26 @@ public sealed class ReadMarkWriterTests
     private readonly Channel<Commit> _commits = Channel.CreateUnbounded<Commit>();
     private readonly ReadMarkWriter _writer;
 
-    public ReadMarkWriterTests() => _writer = new ReadMarkWriter(
-        marks =>
-        {
-            var commit = new Commit(marks, new TaskCompletionSource<bool>());
-            _commits.Writer.TryWrite(commit);
-            return commit.Result.Task;
-        },
-        _clock);
+    public ReadMarkWriterTests() =>
+        _writer = new ReadMarkWriter(
+            marks =>
+            {
+                var commit = new Commit(marks, new TaskCompletionSource<bool>());
+                _commits.Writer.TryWrite(commit);
+                return commit.Result.Task;
+            },
+            _clock
+        );
 
     [Fact]
     public async Task Marks_that_wait_share_a_commit_with_the_highest_of_each_user_and_room()
     {
         var first = _writer.WriteAsync(OfPage("ann", 1));
         var running = await NextAsync();
-        var waiting = ((long[])[7, 9, 8]).SelectMany(seq => (ReadMark[])[OfPage("ann", seq), OfPage("bob", seq + 10)])
-            .Select(_writer.WriteAsync).ToList();
+        var waiting = ((long[])[7, 9, 8])
+            .SelectMany(seq => (ReadMark[])[OfPage("ann", seq), OfPage("bob", seq + 10)])
+            .Select(_writer.WriteAsync)
+            .ToList();
 
         running.Result.SetResult(true);
         var shared = await NextAsync();
@@ -115,7 +119,8 @@ public sealed class ReadMarkWriterTests
 
     private ReadMark OfPage(string user, long seq) => new(user, "raku", seq) { Origin = this };
 
-    private Task<bool[]> PileAsync() => Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.RepeatsMax).Select(_writer.WriteAsync));
+    private Task<bool[]> PileAsync() =>
+        Task.WhenAll(Enumerable.Repeat(OfPage("bob", 6), ReadMarkWriter.RepeatsMax).Select(_writer.WriteAsync));
 
     private async Task UseUpTheCreditAsync()
     {

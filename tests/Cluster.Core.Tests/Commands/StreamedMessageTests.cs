@@ -22,7 +22,13 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         receiver.Start();
         await using var net = new TestNet(output)
         {
-            Settings = (_, options) => options.Webhooks["crm"] = new() { Url = url, Secret = "the hook's own secret", Events = "message.sent" },
+            Settings = (_, options) =>
+                options.Webhooks["crm"] = new()
+                {
+                    Url = url,
+                    Secret = "the hook's own secret",
+                    Events = "message.sent",
+                },
         };
         var nodes = await net.StartInOrderAsync("one", "two");
         var (writer, reader) = (nodes[0].Rooms, nodes[1].Rooms);
@@ -39,10 +45,16 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
 
         Assert.Equal((32_000, new StreamResult(seq, StreamState.Complete, whole)), (whole.Length, await writing));
         var message = Assert.Single(await reader.MessagesAsync("lobby"));
-        Assert.Equal((whole, StreamState.Complete, false, 1), (message.Text, message.Stream, message.IsEdited, message.Reactions.Count));
+        Assert.Equal(
+            (whole, StreamState.Complete, false, 1),
+            (message.Text, message.Stream, message.IsEdited, message.Reactions.Count)
+        );
         Assert.Equal(seq + 2, (await reader.HistoryAsync("lobby"))[^1].Seq);
         Assert.Equal(seq, Assert.Single(await reader.SearchRoomAsync("lobby", "needle")).Seq);
-        Assert.Equal((1, 1), (await reader.RoomsOfAsync("ann")).Select(own => ((int)own.Unread, own.Mentions)).Single());
+        Assert.Equal(
+            (1, 1),
+            (await reader.RoomsOfAsync("ann")).Select(own => ((int)own.Unread, own.Mentions)).Single()
+        );
         var hook = await receiver.GetContextAsync().WaitAsync(TestCluster.Patience);
         var data = (await JsonDocument.ParseAsync(hook.Request.InputStream)).RootElement.GetProperty("data");
         Assert.Equal((seq, whole), (data.GetProperty("seq").GetInt64(), data.GetProperty("text").GetString()));
@@ -52,7 +64,10 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
     [Fact]
     public async Task Each_early_end_is_stated()
     {
-        await using var net = new TestNet(output) { Services = (_, services) => services.AddSingleton<IMessageFilter, Censor>() };
+        await using var net = new TestNet(output)
+        {
+            Services = (_, services) => services.AddSingleton<IMessageFilter, Censor>(),
+        };
         var node = (await net.StartInOrderAsync("one"))[0];
         var rooms = node.Rooms;
         var number = 0;
@@ -64,9 +79,15 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             await rooms.StopMessageAsync(room, "ann", seq);
         });
         await EndsAsync(StreamState.None, RoomRefusal.NotOpen, "", (room, seq) => rooms.DeleteAsync(room, "ann", seq));
-        await EndsAsync(StreamState.Interrupted, RoomRefusal.NotInRoom, "so far", (room, _) => rooms.DoAsync(room, "ann", RoomAct.Ban, "bot"));
-        await EndsAsync(StreamState.Interrupted, RoomRefusal.Closed, "so far", (room, _) => rooms.DoAsync(room, "ann", RoomAct.Close));
-        await EndsAsync(StreamState.Interrupted, RoomRefusal.TextTooLong, "so far".PadRight(32_000, 'x'), (_, _) => SendAsync(new string('x', 40_000)));
+        await EndsAsync(StreamState.Interrupted, RoomRefusal.NotInRoom, "so far", (room, _) =>
+            rooms.DoAsync(room, "ann", RoomAct.Ban, "bot")
+        );
+        await EndsAsync(StreamState.Interrupted, RoomRefusal.Closed, "so far", (room, _) =>
+            rooms.DoAsync(room, "ann", RoomAct.Close)
+        );
+        await EndsAsync(StreamState.Interrupted, RoomRefusal.TextTooLong, "so far".PadRight(32_000, 'x'), (_, _) =>
+            SendAsync(new string('x', 40_000))
+        );
         await EndsAsync(StreamState.Interrupted, RoomRefusal.Filtered, "so far **** for", async (room, seq) =>
         {
             await SendAsync(" da");
@@ -91,7 +112,10 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
             await SendAsync("so far");
             await SeesAsync(rooms, room, seq, "so far");
             await cause(room, seq);
-            Assert.Equal(new StreamResult(seq, state, text) { Refusal = why }, await writing.WaitAsync(TestCluster.Patience));
+            Assert.Equal(
+                new StreamResult(seq, state, text) { Refusal = why },
+                await writing.WaitAsync(TestCluster.Patience)
+            );
             var last = await rooms.WatchMessageAsync(room, seq).LastAsync();
             Assert.Equal((state, text), (last.Stream, last.Text));
         }
@@ -113,14 +137,25 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         var second = rooms.StreamAsync("job", "bot", _pieces.Reader.ReadAllAsync(), options with { Attempt = 2 });
         await SendAsync("second");
         await SeesAsync(rooms, "job", seq, "second");
-        var third = await rooms.StreamAsync("job", "bot", AsyncEnumerable.Repeat("third", 1), options with { Attempt = 3 });
+        var third = await rooms.StreamAsync(
+            "job",
+            "bot",
+            AsyncEnumerable.Repeat("third", 1),
+            options with
+            {
+                Attempt = 3,
+            }
+        );
         Assert.Equal((new StreamResult(seq, StreamState.Complete, "third"), "third"), (third, (await second).Text));
 
         var (failing, failed) = await BeginAsync(rooms, "failing");
         await SendAsync("half");
         _pieces.Writer.Complete(new IOException("gone"));
         await Assert.ThrowsAsync<IOException>(() => failing);
-        Assert.True(await rooms.WatchMessageAsync("failing", failed).SingleAsync() is { Stream: StreamState.Interrupted, Text: "half" });
+        Assert.True(
+            await rooms.WatchMessageAsync("failing", failed).SingleAsync()
+                is { Stream: StreamState.Interrupted, Text: "half" }
+        );
     }
 
     [Fact]
@@ -133,14 +168,25 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         var (writing, seq) = await BeginAsync(first.Rooms, "lobby");
         await SendAsync("stored");
         var drafts = first.Get<ActorCluster.Rooms.RoomsFeature>().Journal.Drafts;
-        await TestCluster.UntilAsync("it is stored", () => drafts.FindAsync("lobby", seq), found => found is [{ Text: "stored" }]);
+        await TestCluster.UntilAsync(
+            "it is stored",
+            () => drafts.FindAsync("lobby", seq),
+            found => found is [{ Text: "stored" }]
+        );
         await first.CrashAsync();
 
         var rooms = (await net.StartInOrderAsync("two"))[0].Rooms;
         var ended = await TestCluster.UntilAsync(
-            "it ends", () => rooms.HistoryAsync("lobby", seq - 1, 1), page => page[0].Stream != StreamState.Open, TimeSpan.FromSeconds(90));
+            "it ends",
+            () => rooms.HistoryAsync("lobby", seq - 1, 1),
+            page => page[0].Stream != StreamState.Open,
+            TimeSpan.FromSeconds(90)
+        );
 
-        Assert.Equal((StreamState.Interrupted, "stored", false), (ended[0].Stream, ended[0].Text, writing.IsCompletedSuccessfully));
+        Assert.Equal(
+            (StreamState.Interrupted, "stored", false),
+            (ended[0].Stream, ended[0].Text, writing.IsCompletedSuccessfully)
+        );
     }
 
     [Fact]
@@ -154,7 +200,8 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         await rooms.DoAsync(room, "ann", RoomAct.Invite, "bob");
         await rooms.JoinAsync(room, "bob");
         var system = await rooms.PostSystemMessageAsync(room, new("0 %"));
-        for (var percent = 1; percent <= 5; percent++) await rooms.EditSystemMessageAsync(room, system.Seq, $"{percent} %");
+        for (var percent = 1; percent <= 5; percent++)
+            await rooms.EditSystemMessageAsync(room, system.Seq, $"{percent} %");
 
         Assert.Equal(["early", "5 %"], (await rooms.MessagesAsync(room, limit: 2)).Select(message => message.Text));
         Assert.Equal("5 %", Assert.Single(await rooms.MessagesAsync(room, reader: "bob")).Text);
@@ -163,25 +210,45 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
     }
 
     private static Task<RoomEntry> SeesAsync(IChatRooms rooms, string room, long seq, string text) =>
-        rooms.WatchMessageAsync(room, seq).FirstAsync(entry => entry.Text == text).AsTask().WaitAsync(TestCluster.Patience);
+        rooms
+            .WatchMessageAsync(room, seq)
+            .FirstAsync(entry => entry.Text == text)
+            .AsTask()
+            .WaitAsync(TestCluster.Patience);
 
     private Task SendAsync(string piece) => _pieces.Writer.WriteAsync(piece).AsTask();
 
     private async Task<(Task<StreamResult> Writing, long Seq)> BeginAsync(
-        IChatRooms rooms, string room, StreamOptions? options = null, CancellationToken cancel = default)
+        IChatRooms rooms,
+        string room,
+        StreamOptions? options = null,
+        CancellationToken cancel = default
+    )
     {
         await rooms.JoinAsync(room, "ann", cancel);
         var seq = (await rooms.JoinAsync(room, "bot", cancel)).Seq + 1;
-        var writing = rooms.StreamAsync(room, "bot", _pieces.Reader.ReadAllAsync(CancellationToken.None), options, cancel);
-        await rooms.ListenAsync(room, seq - 1, cancel).FirstAsync(cancel).AsTask().WaitAsync(TestCluster.Patience, cancel);
+        var writing = rooms.StreamAsync(
+            room,
+            "bot",
+            _pieces.Reader.ReadAllAsync(CancellationToken.None),
+            options,
+            cancel
+        );
+        await rooms
+            .ListenAsync(room, seq - 1, cancel)
+            .FirstAsync(cancel)
+            .AsTask()
+            .WaitAsync(TestCluster.Patience, cancel);
         return (writing, seq);
     }
 
     private sealed class Censor : IMessageFilter
     {
-        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) => new(
-            message.Text.Contains("forbidden", StringComparison.Ordinal)
-                ? FilterResult.Reject("No.")
-                : FilterResult.Rewrite(message.Text.Replace("darn", "****", StringComparison.Ordinal)));
+        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) =>
+            new(
+                message.Text.Contains("forbidden", StringComparison.Ordinal)
+                    ? FilterResult.Reject("No.")
+                    : FilterResult.Rewrite(message.Text.Replace("darn", "****", StringComparison.Ordinal))
+            );
     }
 }

@@ -12,11 +12,21 @@ public sealed class DerivedKeysTests
     [InlineData("secret", "another purpose", 2, 16)]
     [InlineData("secret", "purpose", 3, 16)]
     [InlineData("secret", "purpose", 2, 48)]
-    public void A_key_is_that_of_PBKDF2_whatever_was_derived_before(string secret, string purpose, int rounds, int length)
+    public void A_key_is_that_of_PBKDF2_whatever_was_derived_before(
+        string secret,
+        string purpose,
+        int rounds,
+        int length
+    )
     {
         DerivedKeys.Of("secret", "purpose", 2, 16);
         var expected = Rfc2898DeriveBytes.Pbkdf2(
-            Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(purpose), rounds, HashAlgorithmName.SHA256, length);
+            Encoding.UTF8.GetBytes(secret),
+            Encoding.UTF8.GetBytes(purpose),
+            rounds,
+            HashAlgorithmName.SHA256,
+            length
+        );
         Assert.Equal(expected, DerivedKeys.Of(secret, purpose, rounds, length).ToArray());
     }
 

@@ -39,9 +39,15 @@ public sealed class OtherSystemsTests
     public async Task A_writer_that_polls_waits_for_its_turn()
     {
         using var store = new TestStore();
-        using WriteTurnstile holder = new(store.Turnstile), poller = new(store.Turnstile, polls: true);
+        using WriteTurnstile holder = new(store.Turnstile),
+            poller = new(store.Turnstile, polls: true);
         holder.Enter();
-        var thread = Task.Factory.StartNew(poller.Enter, default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        var thread = Task.Factory.StartNew(
+            poller.Enter,
+            default,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
 
         Assert.NotSame(thread, await Task.WhenAny(thread, Task.Delay(100)));
         holder.Leave();
@@ -54,7 +60,9 @@ public sealed class OtherSystemsTests
         using var store = new TestStore();
         using var poller = new WriteTurnstile(Path.Combine($"{store.File}.gone", "turnstile"), polls: true);
 
-        await Assert.ThrowsAsync<DirectoryNotFoundException>(() => Task.Run(poller.Enter).WaitAsync(TestCluster.Patience));
+        await Assert.ThrowsAsync<DirectoryNotFoundException>(() =>
+            Task.Run(poller.Enter).WaitAsync(TestCluster.Patience)
+        );
     }
 
     [Fact]
@@ -62,8 +70,12 @@ public sealed class OtherSystemsTests
     {
         var certificate = ClusterSecret.Of(["only for tests"]).Certificate;
 
-        Assert.Same(certificate, LinkKeyImport.Run(
-            OSPlatform.Windows, storage => storage == X509KeyStorageFlags.MachineKeySet ? certificate : throw new CryptographicException()));
+        Assert.Same(
+            certificate,
+            LinkKeyImport.Run(OSPlatform.Windows, storage =>
+                storage == X509KeyStorageFlags.MachineKeySet ? certificate : throw new CryptographicException()
+            )
+        );
     }
 
     [Theory]
@@ -75,10 +87,10 @@ public sealed class OtherSystemsTests
         List<X509KeyStorageFlags> tried = [];
 
         var failure = Assert.Throws<ClusterStartException>(() => LinkKeyImport.Run(OSPlatform.Create(system), storage =>
-        {
-            tried.Add(storage);
-            throw new CryptographicException("The system cannot find the file specified.\r\n");
-        }));
+            {
+                tried.Add(storage);
+                throw new CryptographicException("The system cannot find the file specified.\r\n");
+            }));
 
         Assert.Equal(stores, string.Join(' ', tried));
         Assert.Matches($@"^The key for links .* the file specified\. .*{fix}", failure.Message);

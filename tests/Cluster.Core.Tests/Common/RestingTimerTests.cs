@@ -59,7 +59,8 @@ public sealed class RestingTimerTests : IAsyncLifetime
     private int TicksIn(TimeSpan span)
     {
         var before = _ticks;
-        for (var ms = 0; ms < span.TotalMilliseconds; ms++) _time.Advance(TimeSpan.FromMilliseconds(1));
+        for (var ms = 0; ms < span.TotalMilliseconds; ms++)
+            _time.Advance(TimeSpan.FromMilliseconds(1));
         return _ticks - before;
     }
 }

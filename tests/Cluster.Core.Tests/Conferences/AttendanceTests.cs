@@ -9,7 +9,7 @@ public class AttendanceTests
     {
         var attendance = new Attendance();
         attendance.Heard("ann", Seconds(0));
-        Assert.Empty(attendance.Lost(["ann", "bob"], Seconds(20)));       // Bob is named for the first time.
+        Assert.Empty(attendance.Lost(["ann", "bob"], Seconds(20))); // Bob is named for the first time.
         Assert.Equal(["ann"], attendance.Lost(["ann", "bob"], Seconds(21)));
         attendance.Heard("bob", Seconds(39));
         Assert.Empty(attendance.Lost(["bob"], Seconds(59)));
@@ -26,6 +26,16 @@ public class AttendanceTests
         attendance.Connected("bob", joinedSeq: 4);
         attendance.Connected("eve", joinedSeq: 0);
 
-        Assert.Equal(["ann"], attendance.StillConnected(user => user switch { "ann" => 3, "bob" => 9, _ => 0 }));
+        Assert.Equal(
+            ["ann"],
+            attendance.StillConnected(user =>
+                user switch
+                {
+                    "ann" => 3,
+                    "bob" => 9,
+                    _ => 0,
+                }
+            )
+        );
     }
 }

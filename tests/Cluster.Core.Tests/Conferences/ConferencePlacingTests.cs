@@ -35,15 +35,23 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
     {
         var node = (await StartAsync("berlin"))[0];
         Assert.Equal("", (await BeginAsync(node, "seen", new() { Expected = 30 })).Node);
-        Assert.Contains("30 people as announced need 2010 units", (await node.Get<IMediaCalls>().CallAsync("seen", "eve", s_publish)).Text, StringComparison.Ordinal);
-        Assert.Equal("berlin", (await BeginAsync(node, "heard", new() { Expected = 30, Media = MediaKinds.Audio })).Node);
+        Assert.Contains(
+            "30 people as announced need 2010 units",
+            (await node.Get<IMediaCalls>().CallAsync("seen", "eve", s_publish)).Text,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            "berlin",
+            (await BeginAsync(node, "heard", new() { Expected = 30, Media = MediaKinds.Audio })).Node
+        );
     }
 
     [Fact]
     public async Task Conferences_stay_in_the_zone_of_their_people_where_the_link_is_too_narrow()
     {
         foreach (var node in await StartAsync("berlin", "paris"))
-            for (var i = 0; i < 4; i++) Assert.Equal(node.Name, (await BeginAsync(node, $"{node.Name}-{i}", new() { Expected = 4 })).Node);
+            for (var i = 0; i < 4; i++)
+                Assert.Equal(node.Name, (await BeginAsync(node, $"{node.Name}-{i}", new() { Expected = 4 })).Node);
     }
 
     [Fact]
@@ -53,9 +61,12 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
         var node = (await StartAsync("berlin", "rome"))[0];
         var first = await BeginAsync(node, "lecture", new());
         await node.Get<IConferences>().DoAsync("lecture", "eve", ConferenceAct.Pin);
-        await TestNet.UntilAsync("eve sends",
+        await TestNet.UntilAsync(
+            "eve sends",
             () => node.Get<IMediaCalls>().CallAsync("lecture", "eve", s_publish).GetAwaiter().GetResult().Failure,
-            found => found is null, Patience);
+            found => found is null,
+            Patience
+        );
 
         var ordered = DateTimeOffset.UtcNow;
         await node.Get<IDrains>().DrainAsync(first.Node, TimeSpan.FromSeconds(3));
@@ -88,16 +99,20 @@ public sealed class ConferencePlacingTests(ITestOutputHelper output) : IAsyncLif
     {
         using var patience = new CancellationTokenSource(Patience);
         await foreach (var entry in node.Get<IConferences>().ListenAsync(conference, after, patience.Token))
-            if (entry.Kind == ConferenceEntryKind.Placed) return entry;
+            if (entry.Kind == ConferenceEntryKind.Placed)
+                return entry;
         throw new TimeoutException($"{conference} was not placed after {after}.");
     }
 
     private async Task<TestNode[]> StartAsync(params string[] names)
     {
         var nodes = await _net.StartInOrderAsync(names);
-        await TestNet.UntilAsync("all have reported a media server",
+        await TestNet.UntilAsync(
+            "all have reported a media server",
             () => nodes[0].Get<IConferencePlacement>().ExplainAsync("any").GetAwaiter().GetResult().Candidates,
-            found => found.All(c => c.Obstacle is null), Patience);
+            found => found.All(c => c.Obstacle is null),
+            Patience
+        );
         return nodes;
     }
 }

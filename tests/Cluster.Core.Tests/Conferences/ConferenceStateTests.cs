@@ -13,14 +13,25 @@ public sealed class ConferenceStateTests
         var memory = new RoomMemory(new Conference());
         var names = Enumerable.Range(0, 2_000).Select(i => $"{i:0000}{new string('山', 60)}").ToList();
         Run(memory, new ConferenceCommand.Schedule("ann", new() { HasLobby = true }));
-        Run(memory, new ConferenceCommand.Place(new MediaPlace("home", 1, new string('x', 8_000)) { HasRelays = true }));
+        Run(
+            memory,
+            new ConferenceCommand.Place(new MediaPlace("home", 1, new string('x', 8_000)) { HasRelays = true })
+        );
         foreach (var name in names.Take(1_000))
         {
             Run(memory, new ConferenceCommand.Do("ann", ConferenceAct.Invite, name));
             Run(memory, new JoinCommand(name) { Device = ulong.MaxValue });
-            Run(memory, new ConferenceCommand.Assign(name, "a branch office", new MediaPlace("a node in that office", long.MaxValue, "")));
+            Run(
+                memory,
+                new ConferenceCommand.Assign(
+                    name,
+                    "a branch office",
+                    new MediaPlace("a node in that office", long.MaxValue, "")
+                )
+            );
         }
-        foreach (var name in names.Skip(1_000)) Run(memory, new JoinCommand(name));
+        foreach (var name in names.Skip(1_000))
+            Run(memory, new JoinCommand(name));
 
         var whole = await RoomStates.ReadAsync(part =>
         {
@@ -28,7 +39,9 @@ public sealed class ConferenceStateTests
             var type = WireSamples.Types.Single(type => type.Type == answer.GetType());
             var bytes = type.Write(answer);
             Assert.InRange(bytes.Length, 1, FrameBudget.Bytes);
-            return Task.FromResult((MembershipStatus)((EntityAnswers)type.Read(type.ManifestOf(answer), bytes)).Items[0].Result!);
+            return Task.FromResult(
+                (MembershipStatus)((EntityAnswers)type.Read(type.ManifestOf(answer), bytes)).Items[0].Result!
+            );
         });
 
         Assert.Equal(memory.Standing("", withState: true).Conference!.People, whole.Conference!.People);
@@ -44,7 +57,8 @@ public sealed class ConferenceStateTests
     {
         var memory = new RoomMemory(new Conference());
         Run(memory, new ConferenceCommand.Schedule("ann", new() { IsWebinar = true }));
-        foreach (var user in (string[])["bob", "eve", "kim"]) Run(memory, new JoinCommand(user));
+        foreach (var user in (string[])["bob", "eve", "kim"])
+            Run(memory, new JoinCommand(user));
         Run(memory, new ConferenceCommand.Do("eve", ConferenceAct.Hand));
 
         var state = memory.Standing(asker, withState: true, new StatePart(isOwn, "")).Conference!;

@@ -18,29 +18,56 @@ internal sealed class FakeRelayServer : FakeMediaServer, IRelayServer
     public Task Receiving { get; set; } = Task.CompletedTask;
 
     /// <summary>The senders whom it relays to other servers, once for each.</summary>
-    public string Sent => string.Join(' ', _sent.Values.SelectMany(targets => targets).Select(target => target.Source).Order());
+    public string Sent =>
+        string.Join(' ', _sent.Values.SelectMany(targets => targets).Select(target => target.Source).Order());
 
     public IReadOnlyList<RelaySource> SourcesIn(string room)
     {
         CheckRoom(room);
-        return [.. Calls.Where(call => call.StartsWith("publish ", StringComparison.Ordinal)).Distinct()
-            .Select(call => call["publish ".Length..]).Select(person => new RelaySource(new(person, MediaKind.Audio), person, default))];
+        return
+        [
+            .. Calls
+                .Where(call => call.StartsWith("publish ", StringComparison.Ordinal))
+                .Distinct()
+                .Select(call => call["publish ".Length..])
+                .Select(person => new RelaySource(new(person, MediaKind.Audio), person, default)),
+        ];
     }
 
-    public Task ForwardAsync(string room, long receiver, IReadOnlyList<RelayTarget> targets) => Task.FromResult(_sent[receiver] = targets);
+    public Task ForwardAsync(string room, long receiver, IReadOnlyList<RelayTarget> targets) =>
+        Task.FromResult(_sent[receiver] = targets);
 
     public Task RefreshAsync(string room, IReadOnlyCollection<string> sources) => Task.CompletedTask;
 
-    public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(string room, long origin, IReadOnlyList<RelaySource> sources)
+    public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(
+        string room,
+        long origin,
+        IReadOnlyList<RelaySource> sources
+    )
     {
         await Receiving;
-        if (Failure is not null && sources.Count > 0) throw Failure;
+        if (Failure is not null && sources.Count > 0)
+            throw Failure;
         _received[origin] = sources;
         return [.. sources.Select(source => new RelayTarget(source.Id, "127.0.0.1", 2, 1, 1_000))];
     }
 
-    public Task<MediaOffer> SubscribeAsync(string room, string person, IReadOnlyDictionary<MediaStream, long> origins) => SubscribeAsync(
-        room, person,
-        [.. origins.Where(wish => (wish.Value == 0 ? SourcesIn(room) : _received.GetValueOrDefault(wish.Value, [])).Any(source => source.Stream == wish.Key))
-            .Select(wish => wish.Key)]);
+    public Task<MediaOffer> SubscribeAsync(
+        string room,
+        string person,
+        IReadOnlyDictionary<MediaStream, long> origins
+    ) =>
+        SubscribeAsync(
+            room,
+            person,
+            [
+                .. origins
+                    .Where(wish =>
+                        (wish.Value == 0 ? SourcesIn(room) : _received.GetValueOrDefault(wish.Value, [])).Any(source =>
+                            source.Stream == wish.Key
+                        )
+                    )
+                    .Select(wish => wish.Key),
+            ]
+        );
 }

@@ -21,7 +21,11 @@ public sealed class MeetingTests
     [InlineData("lobby ann; join ann; join bob; leave ann", "join bob", "Waiting HostAway")]
     [InlineData("join ann; join bob; mute ann bob; leave bob", "join bob", "joined bob, mute bob")]
     [InlineData("join ann; join bob; mute ann bob; remove ann bob; admit ann bob", "join bob", "joined bob, mute bob")]
-    [InlineData("join ann; join bob; mute ann bob; leave bob; join bob; unmute bob; leave bob", "join bob", "joined bob")]
+    [InlineData(
+        "join ann; join bob; mute ann bob; leave bob; join bob; unmute bob; leave bob",
+        "join bob",
+        "joined bob"
+    )]
     [InlineData("laptop ann", "laptop ann", "")]
     [InlineData("laptop ann", "join ann", "")]
     [InlineData("laptop ann; mute ann", "phone ann", "left ann, joined ann, mute ann")]
@@ -39,7 +43,11 @@ public sealed class MeetingTests
     [InlineData("join ann; guest kim 0; admit ann kim; revokeLinks ann", "guest kim 0", "LinkRevoked")]
     [InlineData("join ann; revokeLinks ann; end ann; small ann", "guest kim 0", "LinkRevoked")]
     [InlineData("join ann; revokeLinks ann; end ann; small ann", "guest kim 2", "Waiting HostAway")]
-    [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0; end ann; small ann", "guest kim 0", "Waiting HostAway")]
+    [InlineData(
+        "join ann; guest kim 0; admit ann kim; guest kim 0; end ann; small ann",
+        "guest kim 0",
+        "Waiting HostAway"
+    )]
     [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0", "host ann kim", "NotAllowed")]
     [InlineData("join ann; guest kim 0; admit ann kim; guest kim 0; leave kim", "guest kim 0", "Waiting")]
     [InlineData("join ann; guest kim 0; admit ann kim; leave ann; join ann", "guest kim 0", "Waiting")]
@@ -53,7 +61,10 @@ public sealed class MeetingTests
 
         var events = turn.Several ?? (turn.Stored is { } one ? [one] : []);
         var refusal = $"{turn.Reply!.Refusal} {turn.Reply.Remark}".Replace(" None", "");
-        Assert.Equal(outcome, turn.Reply.Refusal == RoomRefusal.None ? string.Join(", ", events.Select(Describe)) : refusal);
+        Assert.Equal(
+            outcome,
+            turn.Reply.Refusal == RoomRefusal.None ? string.Join(", ", events.Select(Describe)) : refusal
+        );
     }
 
     [Theory]
@@ -76,9 +87,16 @@ public sealed class MeetingTests
     [InlineData("join bob; hand bob; stage ann bob; send bob; unstage ann bob", "send bob", "NotOnStage")]
     [InlineData("join bob; host ann bob; send bob; unhost ann bob", "send bob", "NotOnStage")]
     [InlineData("join bob; hand bob; stage ann bob; mute bob; leave bob", "join bob", "joined bob (audience)")]
-    [InlineData("laptop bob; hand bob; stage ann bob; mute bob", "phone bob", "left bob, joined bob (audience), stage bob (listed), mute bob")]
-    public void In_a_webinar_only_the_stage_sends_and_the_audience_is_counted(string before, string command, string outcome) =>
-        Somebody_can_always_lead_it($"webinar ann; {before}; ".Replace("; ; ", "; ")[..^2], command, outcome);
+    [InlineData(
+        "laptop bob; hand bob; stage ann bob; mute bob",
+        "phone bob",
+        "left bob, joined bob (audience), stage bob (listed), mute bob"
+    )]
+    public void In_a_webinar_only_the_stage_sends_and_the_audience_is_counted(
+        string before,
+        string command,
+        string outcome
+    ) => Somebody_can_always_lead_it($"webinar ann; {before}; ".Replace("; ; ", "; ")[..^2], command, outcome);
 
     [Theory]
     [InlineData("small ann; postpone ann", 1)]
@@ -86,7 +104,10 @@ public sealed class MeetingTests
     [InlineData("lobby ann; postpone ann; start ann", null)]
     [InlineData("lobby ann", null)]
     public void A_user_who_waits_for_the_start_is_told_its_time(string before, int? day) =>
-        Assert.Equal(day is null ? null : DateTimeOffset.UnixEpoch.AddDays(day.Value), After($"{before}; join bob").Last.Reply!.Starts);
+        Assert.Equal(
+            day is null ? null : DateTimeOffset.UnixEpoch.AddDays(day.Value),
+            After($"{before}; join bob").Last.Reply!.Starts
+        );
 
     [Theory]
     [InlineData("join ann; join bob; end ann", 1)]
@@ -118,28 +139,47 @@ public sealed class MeetingTests
             memory = new RoomMemory(new Conference());
             memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
             var command = Parse(each);
-            turn = memory.Take(command with { IsAdmin = command.User == "root" }, new CommandId(new ClientId(7), ++id), IRoomHost.Unordered, 0);
+            turn = memory.Take(
+                command with
+                {
+                    IsAdmin = command.User == "root",
+                },
+                new CommandId(new ClientId(7), ++id),
+                IRoomHost.Unordered,
+                0
+            );
         }
 
         return (memory, turn);
     }
 
-    private static string Describe(StoredEvent stored) => stored.Event is ConferenceEvent.Did did
-        ? $"{did.Act} {did.Whom}{did.IsListed switch { true => " (listed)", false => " (unlisted)", null => "" }}".Trim().ToLowerInvariant()
-        : $"{stored.Event.Kind} {stored.Event.User}{(stored.Event.IsOfAudience ? " (audience)" : "")}";
+    private static string Describe(StoredEvent stored) =>
+        stored.Event is ConferenceEvent.Did did
+            ? $"{did.Act} {did.Whom}{did.IsListed switch { true => " (listed)", false => " (unlisted)", null => "" }}"
+                .Trim()
+                .ToLowerInvariant()
+            : $"{stored.Event.Kind} {stored.Event.User}{(stored.Event.IsOfAudience ? " (audience)" : "")}";
 
-    private static RoomCommand Parse(string command) => command.Split(' ') switch
-    {
-        ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2 }) { MayReopen = true },
-        ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
-        ["webinar", var user] => new ConferenceCommand.Schedule(user, new() { IsWebinar = true }),
-        ["send", var user] => new ConferenceCommand.Do(user, ConferenceAct.Send, Sends: MediaKinds.Audio),
-        ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
-        ["join", var user] => new JoinCommand(user),
-        ["guest", var user, var link] => new JoinCommand(user) { GuestLink = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture) },
-        ["laptop", var user] => new JoinCommand(user) { Device = 11 },
-        ["phone", var user] => new JoinCommand(user) { Device = 22 },
-        ["leave", var user] => new LeaveCommand(user),
-        var words => new ConferenceCommand.Do(words[1], Enum.Parse<ConferenceAct>(words[0], ignoreCase: true), words.ElementAtOrDefault(2) ?? ""),
-    };
+    private static RoomCommand Parse(string command) =>
+        command.Split(' ') switch
+        {
+            ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2 }) { MayReopen = true },
+            ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
+            ["webinar", var user] => new ConferenceCommand.Schedule(user, new() { IsWebinar = true }),
+            ["send", var user] => new ConferenceCommand.Do(user, ConferenceAct.Send, Sends: MediaKinds.Audio),
+            ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
+            ["join", var user] => new JoinCommand(user),
+            ["guest", var user, var link] => new JoinCommand(user)
+            {
+                GuestLink = long.Parse(link, System.Globalization.CultureInfo.InvariantCulture),
+            },
+            ["laptop", var user] => new JoinCommand(user) { Device = 11 },
+            ["phone", var user] => new JoinCommand(user) { Device = 22 },
+            ["leave", var user] => new LeaveCommand(user),
+            var words => new ConferenceCommand.Do(
+                words[1],
+                Enum.Parse<ConferenceAct>(words[0], ignoreCase: true),
+                words.ElementAtOrDefault(2) ?? ""
+            ),
+        };
 }

@@ -42,15 +42,18 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
             },
         };
         _nodes = await _net.StartInOrderAsync("head", "branch");
-        await UntilAsync("both have reported",
+        await UntilAsync(
+            "both have reported",
             () => _nodes[0].Get<IConferencePlacement>().ExplainAsync("any").GetAwaiter().GetResult().Candidates,
-            found => found.All(node => node.Obstacle is null));
+            found => found.All(node => node.Obstacle is null)
+        );
     }
 
     public async Task DisposeAsync()
     {
         await _stop.CancelAsync();
-        foreach (var server in _servers.Values) server.Crash(); // A node that stops waits for its receivers.
+        foreach (var server in _servers.Values)
+            server.Crash(); // A node that stops waits for its receivers.
         await _net.DisposeAsync();
     }
 
@@ -61,8 +64,11 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal("ann", Head.Sent);
         Assert.Equal("", Branch.Sent);
         await TestCluster.UntilAsync<List<string>>(
-            "the operator sees both servers", () => _nodes[0].SeeAsync("servers", "node zone participants"),
-            servers => servers.SequenceEqual(["branch branch 2", "head head 2"]), s_patience);
+            "the operator sees both servers",
+            () => _nodes[0].SeeAsync("servers", "node zone participants"),
+            servers => servers.SequenceEqual(["branch branch 2", "head head 2"]),
+            s_patience
+        );
 
         await HearsAsync("kim", "ann", "bob");
         Assert.Equal("ann bob", Head.Sent);
@@ -82,10 +88,19 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
 
         _servers[crashed].Crash();
 
-        await UntilAsync("they have a server again",
-            () => Later(before).Count(entry => entry is { User.Length: > 0, Node.Length: > 0 }), found => found >= 2);
+        await UntilAsync(
+            "they have a server again",
+            () => Later(before).Count(entry => entry is { User.Length: > 0, Node.Length: > 0 }),
+            found => found >= 2
+        );
         Assert.DoesNotContain(Later(before), entry => entry.Kind == ConferenceEntryKind.Placed);
-        Assert.Equal(moved, string.Join(' ', Later(before).Select(entry => entry.User).Where(user => user.Length > 0).Distinct().Order()));
+        Assert.Equal(
+            moved,
+            string.Join(
+                ' ',
+                Later(before).Select(entry => entry.User).Where(user => user.Length > 0).Distinct().Order()
+            )
+        );
         await HearsAsync("eve", "ann");
     }
 
@@ -93,10 +108,14 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task Where_relays_fail_the_participants_use_one_server()
     {
         await BeginAsync();
-        foreach (var server in _servers.Values) server.Failure = new MediaException(MediaFailure.Full, "No port is free.");
+        foreach (var server in _servers.Values)
+            server.Failure = new MediaException(MediaFailure.Full, "No port is free.");
 
-        await UntilAsync("all use one server",
-            () => ((string[])["ann", "bob", "eve", "kim"]).Select(ServerOf).Distinct(), found => found.Count() == 1);
+        await UntilAsync(
+            "all use one server",
+            () => ((string[])["ann", "bob", "eve", "kim"]).Select(ServerOf).Distinct(),
+            found => found.Count() == 1
+        );
         await DoneAsync("ann", s_publish);
         await HearsAsync("eve", "ann");
     }
@@ -132,11 +151,13 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.True((await Conferences.ViewAsync("call"))!.People.Single().IsInAudience);
     }
 
-    private static Task<T> UntilAsync<T>(string what, Func<T> look, Func<T, bool> isSo) => TestNet.UntilAsync(what, look, isSo, s_patience);
+    private static Task<T> UntilAsync<T>(string what, Func<T> look, Func<T, bool> isSo) =>
+        TestNet.UntilAsync(what, look, isSo, s_patience);
 
     private IEnumerable<ConferenceEntry> Later(long after) => _entries.Where(entry => entry.Seq > after);
 
-    private string? ServerOf(string user) => _entries.LastOrDefault(entry => entry.Kind == ConferenceEntryKind.Assigned && entry.User == user)?.Node;
+    private string? ServerOf(string user) =>
+        _entries.LastOrDefault(entry => entry.Kind == ConferenceEntryKind.Assigned && entry.User == user)?.Node;
 
     /// <summary>Ann and bob send, and eve and kim hear ann.</summary>
     private async Task BeginAsync()
@@ -149,10 +170,14 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
 
         _ = Task.Run(async () =>
         {
-            await foreach (var entry in Conferences.ListenAsync("call", 0, _stop.Token)) _entries.Enqueue(entry);
+            await foreach (var entry in Conferences.ListenAsync("call", 0, _stop.Token))
+                _entries.Enqueue(entry);
         });
-        await UntilAsync("each is on their zone's server",
-            () => $"{ServerOf("bob")} {ServerOf("eve")} {ServerOf("kim")}", found => found == "head branch branch");
+        await UntilAsync(
+            "each is on their zone's server",
+            () => $"{ServerOf("bob")} {ServerOf("eve")} {ServerOf("kim")}",
+            found => found == "head branch branch"
+        );
         await DoneAsync("ann", s_publish);
         await DoneAsync("bob", s_publish);
         await HearsAsync("eve", "ann");
@@ -163,13 +188,25 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
         _nodes[user is "ann" or "bob" ? 0 : 1].Get<IMediaCalls>().CallAsync("call", user, request);
 
     private Task<MediaFailure?> DoneAsync(string user, MediaRequest request) =>
-        UntilAsync($"{user} has {request}", () => CallAsync(user, request).GetAwaiter().GetResult().Failure, found => found is null);
+        UntilAsync(
+            $"{user} has {request}",
+            () => CallAsync(user, request).GetAwaiter().GetResult().Failure,
+            found => found is null
+        );
 
     /// <summary>Senders publish again, as clients do after a move.</summary>
-    private Task<ImmutableArray<MediaSection>> HearsAsync(string user, params string[] senders) => UntilAsync($"{user} hears all", () =>
-    {
-        foreach (var sender in senders) CallAsync(sender, s_publish).GetAwaiter().GetResult();
-        var subscribe = new MediaRequest.Subscribe([.. senders.Select(sender => new MediaStream(sender, MediaKind.Audio))]);
-        return CallAsync(user, subscribe).GetAwaiter().GetResult().Sections;
-    }, sections => sections.Length == senders.Length);
+    private Task<ImmutableArray<MediaSection>> HearsAsync(string user, params string[] senders) =>
+        UntilAsync(
+            $"{user} hears all",
+            () =>
+            {
+                foreach (var sender in senders)
+                    CallAsync(sender, s_publish).GetAwaiter().GetResult();
+                var subscribe = new MediaRequest.Subscribe([
+                    .. senders.Select(sender => new MediaStream(sender, MediaKind.Audio)),
+                ]);
+                return CallAsync(user, subscribe).GetAwaiter().GetResult().Sections;
+            },
+            sections => sections.Length == senders.Length
+        );
 }

@@ -17,19 +17,39 @@ public sealed class ControllerPlanTests
     [InlineData("a b^ c*", "b,a", "Prefer=a", "b a")] // Its own hosts count alone.
     public void Who_comes_next(string nodes, string hosts, string failover, string succession)
     {
-        var incarnations = nodes.Split(' ').Select((node, i) => new Incarnation
+        var incarnations = nodes
+            .Split(' ')
+            .Select(
+                (node, i) =>
+                    new Incarnation
+                    {
+                        Id = i + 1,
+                        Ordinal = i,
+                        Name = node[..1],
+                        Address = "",
+                        Uid = 0,
+                        State = IncarnationState.Up,
+                        Roles = node[^1] == '~' ? Incarnation.NoLan : "",
+                        Mode = node[^1] switch
+                        {
+                            '*' => NodeMode.Controller,
+                            '^' => NodeMode.FrontEnd,
+                            _ => NodeMode.Worker,
+                        },
+                    }
+            );
+        var snapshot = MembershipSnapshot.Empty with
         {
-            Id = i + 1,
-            Ordinal = i,
-            Name = node[..1],
-            Address = "",
-            Uid = 0,
-            State = IncarnationState.Up,
-            Roles = node[^1] == '~' ? Incarnation.NoLan : "",
-            Mode = node[^1] switch { '*' => NodeMode.Controller, '^' => NodeMode.FrontEnd, _ => NodeMode.Worker },
-        });
-        var snapshot = MembershipSnapshot.Empty with { Incarnations = [.. incarnations], Live = LiveSettings.First.Changed([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]) };
+            Incarnations = [.. incarnations],
+            Live = LiveSettings.First.Changed([new($"Failover:{failover.Split('=')[0]}", failover.Split('=')[1])]),
+        };
         var plan = new ControllerPlan("c", CommaList.Split(hosts), SingletonMode.Sticky);
-        Assert.Equal(succession, string.Join(' ', plan.Succession(snapshot, new ControllerRow("c") { Hosts = [1, 2, 3] }).Select(row => row.Name)));
+        Assert.Equal(
+            succession,
+            string.Join(
+                ' ',
+                plan.Succession(snapshot, new ControllerRow("c") { Hosts = [1, 2, 3] }).Select(row => row.Name)
+            )
+        );
     }
 }

@@ -8,7 +8,10 @@ namespace ActorCluster.Tests.Controllers;
 /// <summary>What a host does about a controller, as a table. Members are ann, bob and carl, the oldest first; term 7 is the last that began.</summary>
 public sealed class ControllerRuleTests
 {
-    private static readonly ControllerTimes s_times = ControllerTimes.Default with { RenewEvery = TimeSpan.FromSeconds(0.5) };
+    private static readonly ControllerTimes s_times = ControllerTimes.Default with
+    {
+        RenewEvery = TimeSpan.FromSeconds(0.5),
+    };
 
     [Theory] // Who asks | whose the row is, and who is wanted | free for so many seconds, -1 for not at all | step
     [InlineData("ann", "nobody", 0, "Take")]
@@ -62,7 +65,16 @@ public sealed class ControllerRuleTests
     [InlineData("LastOnline", "carl", 5, 10, null)] // They were there when somebody switched.
     [InlineData("LastOnline", "ann", 10, 5, null)]
     public void A_mode_says_who_is_better(string mode, string holder, double heldFor, double upFor, string? better) =>
-        Assert.Equal(better, ControllerRule.Preferred(Sight(holder, holder, "runs", null, 0, heldFor, upFor, true), Enum.Parse<SingletonMode>(mode), s_times)?.Name);
+        Assert.Equal(
+            better,
+            ControllerRule
+                .Preferred(
+                    Sight(holder, holder, "runs", null, 0, heldFor, upFor, true),
+                    Enum.Parse<SingletonMode>(mode),
+                    s_times
+                )
+                ?.Name
+        );
 
     [Theory] // Holder's life | why it is out | seconds that the row stands still | PostgreSQL | free
     [InlineData("up", "", 4.9, false, false)]
@@ -72,12 +84,30 @@ public sealed class ControllerRuleTests
     [InlineData("down", "its process has ended, says ann", 1.5, true, true)]
     [InlineData("down", "other members did not hear it, says ann", 4.9, false, false)] // It lives, and must read it.
     [InlineData("down", "it left in good order", 4.9, false, false)]
-    public void A_row_is_free_when_nothing_of_its_holder_can_run(string state, string why, double stillFor, bool isPostgres, bool isFree)
+    public void A_row_is_free_when_nothing_of_its_holder_can_run(
+        string state,
+        string why,
+        double stillFor,
+        bool isPostgres,
+        bool isFree
+    )
     {
         var snapshot = Rows.Of($"ann bob:{state}");
-        snapshot = snapshot with { Incarnations = [.. snapshot.Incarnations.Select(row => row with { DownReason = why })] };
+        snapshot = snapshot with
+        {
+            Incarnations = [.. snapshot.Incarnations.Select(row => row with { DownReason = why })],
+        };
         var times = isPostgres ? ControllerTimes.Postgres : s_times;
-        Assert.Equal(isFree, ControllerRule.IsFree(new ControllerRow("c", "bob", snapshot.Find("bob").Id, 7), TimeSpan.FromSeconds(stillFor), snapshot, times, mayBeOld: false));
+        Assert.Equal(
+            isFree,
+            ControllerRule.IsFree(
+                new ControllerRow("c", "bob", snapshot.Find("bob").Id, 7),
+                TimeSpan.FromSeconds(stillFor),
+                snapshot,
+                times,
+                mayBeOld: false
+            )
+        );
     }
 
     [Theory]
@@ -87,8 +117,15 @@ public sealed class ControllerRuleTests
     [InlineData("bob,ann", "LastOnline", "bob ann")]
     public void The_order_of_succession_follows_hosts_and_mode(string hosts, string mode, string order)
     {
-        var plan = new ControllerPlan("c", [.. hosts.Split(',', StringSplitOptions.RemoveEmptyEntries)], Enum.Parse<SingletonMode>(mode));
-        var (snapshot, row) = (Rows.Of("ann bob carl dora:starting eve:down fred"), new ControllerRow("c") { Hosts = [1, 2, 3, 4, 5] }); // Fred's program does not have it, or is not ready.
+        var plan = new ControllerPlan(
+            "c",
+            [.. hosts.Split(',', StringSplitOptions.RemoveEmptyEntries)],
+            Enum.Parse<SingletonMode>(mode)
+        );
+        var (snapshot, row) = (
+            Rows.Of("ann bob carl dora:starting eve:down fred"),
+            new ControllerRow("c") { Hosts = [1, 2, 3, 4, 5] }
+        ); // Fred's program does not have it, or is not ready.
         Assert.Equal(order, string.Join(' ', plan.Succession(snapshot, row).Select(entry => entry.Name)));
     }
 
@@ -106,14 +143,35 @@ public sealed class ControllerRuleTests
     [InlineData("9.30-24:00", "09:29", "Wait")]
     public void It_is_given_back_within_the_set_hours_alone(string hours, string now, string step)
     {
-        var sight = Sight("bob", "bob", "runs", null, 0, 600, 600, mayHost: true) with { GivesBack = new FailoverOptions { Hours = hours }.GivesBackAt(TimeOnly.Parse(now, null)) };
+        var sight = Sight("bob", "bob", "runs", null, 0, 600, 600, mayHost: true) with
+        {
+            GivesBack = new FailoverOptions { Hours = hours }.GivesBackAt(TimeOnly.Parse(now, null)),
+        };
         Assert.Equal(step, $"{ControllerRule.Next(sight, SingletonMode.PreferFirst, s_times)}");
     }
 
-    private static string Next(string self, string row, string? own, double? freeFor = null, double renewedFor = 0, bool mayHost = true) =>
-        ControllerRule.Next(Sight(self, row, own, freeFor, renewedFor, 600, 600, mayHost), SingletonMode.Sticky, s_times).ToString();
+    private static string Next(
+        string self,
+        string row,
+        string? own,
+        double? freeFor = null,
+        double renewedFor = 0,
+        bool mayHost = true
+    ) =>
+        ControllerRule
+            .Next(Sight(self, row, own, freeFor, renewedFor, 600, 600, mayHost), SingletonMode.Sticky, s_times)
+            .ToString();
 
-    private static ControllerSight Sight(string self, string row, string? work, double? freeFor, double renewedFor, double heldFor, double upFor, bool mayHost)
+    private static ControllerSight Sight(
+        string self,
+        string row,
+        string? work,
+        double? freeFor,
+        double renewedFor,
+        double heldFor,
+        double upFor,
+        bool mayHost
+    )
     {
         ImmutableArray<string> names = ["nobody", "ann", "bob", "carl", "dora"];
         var (holder, wanted) = row.Split('>') is [var h, var w] ? (h, w) : (row, "");
@@ -123,7 +181,16 @@ public sealed class ControllerRuleTests
             Self = names.IndexOf(self),
             MayHost = mayHost,
             FreeFor = freeFor is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
-            Own = work is null ? null : new OwnTerm(7, work is "has ended" or "pauses", work == "ends", work != "pauses", TimeSpan.FromSeconds(renewedFor), TimeSpan.FromSeconds(heldFor)),
+            Own = work is null
+                ? null
+                : new OwnTerm(
+                    7,
+                    work is "has ended" or "pauses",
+                    work == "ends",
+                    work != "pauses",
+                    TimeSpan.FromSeconds(renewedFor),
+                    TimeSpan.FromSeconds(heldFor)
+                ),
             Succession = [.. names[1..4].Select(n => new HostSight(n, names.IndexOf(n), TimeSpan.FromSeconds(upFor)))],
         };
     }

@@ -15,12 +15,21 @@ namespace ActorCluster.Tests.Controllers;
 /// <summary>One controller on one node, without the node around it.</summary>
 public sealed class ControllerSeatTests : IAsyncLifetime
 {
-    private static readonly Incarnation s_ann = new() { Id = 1, Name = "ann", Address = "akka.ssl.tcp://collab@ann:8091", Uid = 1 };
+    private static readonly Incarnation s_ann = new()
+    {
+        Id = 1,
+        Name = "ann",
+        Address = "akka.ssl.tcp://collab@ann:8091",
+        Uid = 1,
+    };
     private static readonly ControllerTimes s_times = ControllerTimes.Default;
 
     private readonly FakeTimeProvider _clock = new();
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-seat-");
-    private readonly ServiceProvider _services = new ServiceCollection().AddScoped<Script>().AddSingleton<Course>().BuildServiceProvider();
+    private readonly ServiceProvider _services = new ServiceCollection()
+        .AddScoped<Script>()
+        .AddSingleton<Course>()
+        .BuildServiceProvider();
     private MembershipTable _place = null!;
     private ControllerStore _rows = null!;
     private ControllerSeat _seat = null!;
@@ -29,16 +38,37 @@ public sealed class ControllerSeatTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var store = new StoreAddress(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False", "");
-        await ClusterSchema.PrepareAsync(store, FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        var store = new StoreAddress(
+            false,
+            $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False",
+            ""
+        );
+        await ClusterSchema.PrepareAsync(
+            store,
+            FormerRoom.All(store, _ => { }, NullLogger.Instance, TimeProvider.System),
+            _ => { }
+        );
         (_place, _rows) = (new SqliteMembershipTable(store), new ControllerStore(store));
         await _place.RegisterAsync(s_ann);
         await _place.BootstrapAsync("c1", "", "mark");
         await _place.EnterAsync("c1", "mark");
         await _rows.EnterAsync("c", 1);
-        var setup = new ControllerSetup(new ControllerPlan("c", [], SingletonMode.Sticky), services => services.GetRequiredService<Script>());
+        var setup = new ControllerSetup(new ControllerPlan("c", [], SingletonMode.Sticky), services =>
+            services.GetRequiredService<Script>()
+        );
         _seat = new ControllerSeat(
-            setup, s_times with { Clock = _clock }, _rows, s_ann, _services.GetRequiredService<IServiceScopeFactory>(), () => { }, _ => { }, NullLogger.Instance);
+            setup,
+            s_times with
+            {
+                Clock = _clock,
+            },
+            _rows,
+            s_ann,
+            _services.GetRequiredService<IServiceScopeFactory>(),
+            () => { },
+            _ => { },
+            NullLogger.Instance
+        );
     }
 
     public async Task DisposeAsync()
@@ -90,7 +120,10 @@ public sealed class ControllerSeatTests : IAsyncLifetime
     {
         for (var since = Stopwatch.StartNew(); !isSo(); await Task.Delay(10))
         {
-            Assert.True(since.Elapsed < TimeSpan.FromSeconds(20), $"Not so after 20 s; the row says {await RowAsync()}.");
+            Assert.True(
+                since.Elapsed < TimeSpan.FromSeconds(20),
+                $"Not so after 20 s; the row says {await RowAsync()}."
+            );
             _clock.Advance(s_times.LookEvery);
             await _seat.TurnAsync(await RowAsync(), await _place.HeartbeatAsync(), mayHost);
         }
@@ -109,7 +142,9 @@ public sealed class ControllerSeatTests : IAsyncLifetime
         public Task RunAsync(ControllerTerm term, CancellationToken stop)
         {
             course.Terms.Enqueue((this, term));
-            return term.Token == course.FailsIn ? throw new InvalidOperationException("It fails.") : Task.Delay(Timeout.Infinite, stop);
+            return term.Token == course.FailsIn
+                ? throw new InvalidOperationException("It fails.")
+                : Task.Delay(Timeout.Infinite, stop);
         }
     }
 }

@@ -12,7 +12,8 @@ internal sealed class ControllerSimulation
     private const double FaultsUntil = 60;
     private const double End = 90;
 
-    private readonly PriorityQueue<(SimulatedHost Host, int IncarnationId, IEnumerator<double> Task), double> _tasks = new();
+    private readonly PriorityQueue<(SimulatedHost Host, int IncarnationId, IEnumerator<double> Task), double> _tasks =
+        new();
     private readonly ControllerPlan _plan = new("c", [], SingletonMode.Sticky);
     private readonly ControllerTimes _times;
     private readonly SimulatedHost[] _hosts;
@@ -30,7 +31,15 @@ internal sealed class ControllerSimulation
         _isCareful = isCareful;
         _times = ControllerTimes.Default with { TakenAfter = takenAfter ?? ControllerTimes.Default.TakenAfter };
         // A tenth between two clocks is a hundred times more than real ones drift.
-        _hosts = [.. _snapshot.Incarnations.Select(row => new SimulatedHost(row.Name, row.Id, 0.95 + (0.1 * _random.NextDouble()), _random.Next(1_000)))];
+        _hosts =
+        [
+            .. _snapshot.Incarnations.Select(row => new SimulatedHost(
+                row.Name,
+                row.Id,
+                0.95 + (0.1 * _random.NextDouble()),
+                _random.Next(1_000)
+            )),
+        ];
     }
 
     /// <summary>What went wrong first, in words; null for nothing.</summary>
@@ -38,21 +47,27 @@ internal sealed class ControllerSimulation
 
     public void Run()
     {
-        foreach (var host in _hosts) Begin(host);
+        foreach (var host in _hosts)
+            Begin(host);
         while (Finding is null && _tasks.TryDequeue(out var next, out var at) && at < End)
         {
             _now = at;
-            if (next.IncarnationId != next.Host.Starts) continue; // It was killed.
-            if (next.Host.FrozenUntil > at) _tasks.Enqueue(next, next.Host.FrozenUntil);
-            else if (next.Task.MoveNext()) _tasks.Enqueue(next, at + next.Task.Current);
+            if (next.IncarnationId != next.Host.Starts)
+                continue; // It was killed.
+            if (next.Host.FrozenUntil > at)
+                _tasks.Enqueue(next, next.Host.FrozenUntil);
+            else if (next.Task.MoveNext())
+                _tasks.Enqueue(next, at + next.Task.Current);
         }
-        if (Finding is null && _now - _lastEffect > 2) Find($"nobody runs it since {_lastEffect:0.0} s; the row says {_row}");
+        if (Finding is null && _now - _lastEffect > 2)
+            Find($"nobody runs it since {_lastEffect:0.0} s; the row says {_row}");
     }
 
     private void Begin(SimulatedHost host)
     {
         host.Begin(new ControllerMemory(_plan, _times));
-        foreach (var task in (IEnumerable<double>[])[Look(host), Act(host), Suffer(host)]) _tasks.Enqueue((host, host.Starts, task.GetEnumerator()), _now + (_random.NextDouble() / 10));
+        foreach (var task in (IEnumerable<double>[])[Look(host), Act(host), Suffer(host)])
+            _tasks.Enqueue((host, host.Starts, task.GetEnumerator()), _now + (_random.NextDouble() / 10));
     }
 
     /// <summary>As the real host does it: look at the row, ask the rule, do it.</summary>
@@ -65,19 +80,43 @@ internal sealed class ControllerSimulation
             yield return Way();
             var now = host.Time(_now);
             host.Memory.Saw(row, snapshot, "", now);
-            if (host.HasEnded(now) && (row.IncarnationId, row.Token) != (host.IncarnationId, host.Token)) host.Forget();
-            var own = host.Token > 0 ? new OwnTerm(host.Token, host.HasEnded(now), host.EndsAt is not null, true, now - host.RenewedAt, now - host.HeldSince) : null;
-            var step = ControllerRule.Next(host.Memory.Sight(host.IncarnationId, snapshot.Find(host.IncarnationId)?.State == IncarnationState.Up, own, now), _plan.Mode, _times);
-            if (step is ControllerStep.Stop or ControllerStep.Lose) host.EndsAt ??= now + TimeSpan.FromSeconds(_random.NextDouble());
-            if (step == ControllerStep.Lose) host.OverAt = now;
+            if (host.HasEnded(now) && (row.IncarnationId, row.Token) != (host.IncarnationId, host.Token))
+                host.Forget();
+            var own =
+                host.Token > 0
+                    ? new OwnTerm(
+                        host.Token,
+                        host.HasEnded(now),
+                        host.EndsAt is not null,
+                        true,
+                        now - host.RenewedAt,
+                        now - host.HeldSince
+                    )
+                    : null;
+            var step = ControllerRule.Next(
+                host.Memory.Sight(
+                    host.IncarnationId,
+                    snapshot.Find(host.IncarnationId)?.State == IncarnationState.Up,
+                    own,
+                    now
+                ),
+                _plan.Mode,
+                _times
+            );
+            if (step is ControllerStep.Stop or ControllerStep.Lose)
+                host.EndsAt ??= now + TimeSpan.FromSeconds(_random.NextDouble());
+            if (step == ControllerStep.Lose)
+                host.OverAt = now;
             if (step is ControllerStep.Take or ControllerStep.Renew or ControllerStep.Release or ControllerStep.Stay)
             {
                 yield return Way();
                 var isDone = Store(host, step, row);
                 yield return Way();
-                if (step == ControllerStep.Release) host.Forget();
+                if (step == ControllerStep.Release)
+                    host.Forget();
                 // Every tenth answer is lost: the next look has to tell.
-                else if (isDone && step != ControllerStep.Stay && _random.Next(10) > 0) host.Holds(step == ControllerStep.Take, row, now, _times.LastsFor);
+                else if (isDone && step != ControllerStep.Stay && _random.Next(10) > 0)
+                    host.Holds(step == ControllerStep.Take, row, now, _times.LastsFor);
             }
             yield return _times.LookEvery.TotalSeconds;
         }
@@ -89,13 +128,20 @@ internal sealed class ControllerSimulation
         var isHolder = (_row.IncarnationId, _row.Token) == (host.IncarnationId, seen.Token);
         ControllerRow? next = step switch
         {
-            ControllerStep.Take when isMember && (_row.Token, _row.Renewal) == (seen.Token, seen.Renewal) => _row with { Node = host.Name, IncarnationId = host.IncarnationId, Token = _row.Token + 1, Wanted = "" },
+            ControllerStep.Take when isMember && (_row.Token, _row.Renewal) == (seen.Token, seen.Renewal) => _row with
+            {
+                Node = host.Name,
+                IncarnationId = host.IncarnationId,
+                Token = _row.Token + 1,
+                Wanted = "",
+            },
             ControllerStep.Renew when isMember && isHolder => _row,
             ControllerStep.Release when isHolder => _row with { Node = "", IncarnationId = 0 },
             ControllerStep.Stay when isHolder => _row with { Wanted = "" },
             _ => null,
         };
-        if (next is null) return false;
+        if (next is null)
+            return false;
         _row = next with { Renewal = _row.Renewal + 1 };
         return true;
     }
@@ -108,10 +154,12 @@ internal sealed class ControllerSimulation
             var now = host.Time(_now);
             if (host.Token > 0 && !host.HasEnded(now))
             {
-                if (now >= host.OverAt) host.EndsAt ??= host.OverAt + _times.StopWithin; // Then its process is ended.
+                if (now >= host.OverAt)
+                    host.EndsAt ??= host.OverAt + _times.StopWithin; // Then its process is ended.
                 if (now < host.OverAt || !_isCareful)
                 {
-                    if (host.Token < _highest) Find($"{host.Name} acts in term {host.Token} after somebody did in {_highest}");
+                    if (host.Token < _highest)
+                        Find($"{host.Name} acts in term {host.Token} after somebody did in {_highest}");
                     (_highest, _lastEffect) = (Math.Max(_highest, host.Token), _now);
                 }
             }
@@ -132,7 +180,10 @@ internal sealed class ControllerSimulation
                 case 1: // Killed: the others find it, and it comes back as another life.
                     var dead = host.IncarnationId;
                     host.Die(_random.Next());
-                    _tasks.Enqueue((host, host.Starts, Return(host, dead).GetEnumerator()), _now + _random.NextDouble());
+                    _tasks.Enqueue(
+                        (host, host.Starts, Return(host, dead).GetEnumerator()),
+                        _now + _random.NextDouble()
+                    );
                     yield break;
                 case 2: // Cut off: it finds out by itself.
                     Mark(host.IncarnationId, "other members did not hear it, says somebody");
@@ -151,14 +202,37 @@ internal sealed class ControllerSimulation
     {
         Mark(dead, "its process has ended, says somebody");
         yield return 3 * _random.NextDouble();
-        _snapshot = _snapshot with { Incarnations = _snapshot.Incarnations.Add(_snapshot.Incarnations[0] with { Id = host.IncarnationId, Name = host.Name, State = IncarnationState.Up, DownReason = "", Ordinal = _snapshot.Incarnations.Length + 1 }) };
+        _snapshot = _snapshot with
+        {
+            Incarnations = _snapshot.Incarnations.Add(
+                _snapshot.Incarnations[0] with
+                {
+                    Id = host.IncarnationId,
+                    Name = host.Name,
+                    State = IncarnationState.Up,
+                    DownReason = "",
+                    Ordinal = _snapshot.Incarnations.Length + 1,
+                }
+            ),
+        };
         Begin(host);
     }
 
-    private void Mark(long incarnationId, string why) => _snapshot = _snapshot with { Incarnations = [.. _snapshot.Incarnations.Select(row => row.Id == incarnationId ? row with { State = IncarnationState.Down, DownReason = why } : row)] };
+    private void Mark(long incarnationId, string why) =>
+        _snapshot = _snapshot with
+        {
+            Incarnations =
+            [
+                .. _snapshot.Incarnations.Select(row =>
+                    row.Id == incarnationId ? row with { State = IncarnationState.Down, DownReason = why } : row
+                ),
+            ],
+        };
 
     /// <summary>One way to the store or back: milliseconds as a rule, sometimes seconds.</summary>
-    private double Way() => _now < FaultsUntil && _random.Next(20) == 0 ? 3 * _random.NextDouble() : 0.01 * _random.NextDouble();
+    private double Way() =>
+        _now < FaultsUntil && _random.Next(20) == 0 ? 3 * _random.NextDouble() : 0.01 * _random.NextDouble();
 
-    private void Find(string finding) => Finding ??= string.Create(CultureInfo.InvariantCulture, $"at {_now:0.00} s {finding}.");
+    private void Find(string finding) =>
+        Finding ??= string.Create(CultureInfo.InvariantCulture, $"at {_now:0.00} s {finding}.");
 }

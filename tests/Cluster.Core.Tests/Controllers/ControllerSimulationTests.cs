@@ -19,8 +19,7 @@ public sealed class ControllerSimulationTests
     }
 
     [Fact]
-    public void Rows_that_are_taken_too_early_are_found() =>
-        Assert.Contains(Enumerable.Range(1, Runs), seed =>
+    public void Rows_that_are_taken_too_early_are_found() => Assert.Contains(Enumerable.Range(1, Runs), seed =>
         {
             var run = new ControllerSimulation(seed, isCareful: true, takenAfter: TimeSpan.FromSeconds(2));
             run.Run();

@@ -25,7 +25,8 @@ public abstract class ControllerStoreTests : IAsyncLifetime
 
     public virtual async Task DisposeAsync()
     {
-        foreach (var open in _open) await open.DisposeAsync();
+        foreach (var open in _open)
+            await open.DisposeAsync();
     }
 
     private (ControllerStore Rows, MembershipTable Table, Incarnation Incarnation) Ann { get; set; }
@@ -117,13 +118,27 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     private protected abstract Task DropAsync(string sql);
 
     private Task PrepareAsync() =>
-        ClusterSchema.PrepareAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        ClusterSchema.PrepareAsync(
+            Store,
+            FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
+            _ => { }
+        );
 
     private async Task<ControllerRow> SeenAsync() => (await Bob.Rows.ReadAsync()).Single();
 
     private async Task<(ControllerStore, MembershipTable, Incarnation)> MemberAsync(string name, long id)
     {
-        var (table, rows, incarnation) = (NewPlace(), new ControllerStore(Store), new Incarnation { Id = id, Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = (int)id });
+        var (table, rows, incarnation) = (
+            NewPlace(),
+            new ControllerStore(Store),
+            new Incarnation
+            {
+                Id = id,
+                Name = name,
+                Address = $"akka.ssl.tcp://collab@{name}:8091",
+                Uid = (int)id,
+            }
+        );
         _open.AddRange([table, rows]);
         await table.RegisterAsync(incarnation);
         await table.BootstrapAsync("c1", "", "mark"); // The first does.

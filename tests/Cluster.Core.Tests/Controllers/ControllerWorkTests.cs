@@ -9,17 +9,23 @@ public sealed class ControllerWorkTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     private readonly FakeTimeProvider _clock = new();
-    private readonly TaskCompletionSource<string> _processEnded = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<string> _processEnded = new(
+        TaskCreationOptions.RunContinuationsAsynchronously
+    );
 
     [Fact]
     public async Task Work_whose_term_is_not_renewed_is_told_to_end()
     {
         var began = new TaskCompletionSource<bool>();
-        var work = Begin((term, stop) =>
-        {
-            began.SetResult(term.IsOver);
-            return Task.Delay(Timeout.Infinite, stop);
-        }, lastsFor: 1, stopWithin: 20);
+        var work = Begin(
+            (term, stop) =>
+            {
+                began.SetResult(term.IsOver);
+                return Task.Delay(Timeout.Infinite, stop);
+            },
+            lastsFor: 1,
+            stopWithin: 20
+        );
 
         Assert.False(await began.Task);
         _clock.Advance(TimeSpan.FromSeconds(1));
@@ -34,14 +40,20 @@ public sealed class ControllerWorkTests
     public async Task Work_that_does_not_end_is_ended_with_its_process()
     {
         using var enough = new ManualResetEventSlim();
-        var work = Begin((_, _) =>
-        {
-            enough.Wait(Patience); // It blocks, and hears nobody.
-            return Task.CompletedTask;
-        });
+        var work = Begin(
+            (_, _) =>
+            {
+                enough.Wait(Patience); // It blocks, and hears nobody.
+                return Task.CompletedTask;
+            }
+        );
         _clock.Advance(TimeSpan.FromSeconds(0.2));
 
-        Assert.StartsWith("Controller c: its work goes on 0.1 s after term 7 was over, and another node may begin.", await _processEnded.Task.WaitAsync(Patience), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Controller c: its work goes on 0.1 s after term 7 was over, and another node may begin.",
+            await _processEnded.Task.WaitAsync(Patience),
+            StringComparison.Ordinal
+        );
         enough.Set();
         await work.Ended;
     }
@@ -50,11 +62,14 @@ public sealed class ControllerWorkTests
     public async Task Work_that_is_asked_to_end_keeps_its_term_until_it_has()
     {
         var isOver = true;
-        var work = Begin(async (term, stop) =>
-        {
-            await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            isOver = term.IsOver; // It may write down where it stopped.
-        }, lastsFor: 60);
+        var work = Begin(
+            async (term, stop) =>
+            {
+                await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                isOver = term.IsOver; // It may write down where it stopped.
+            },
+            lastsFor: 60
+        );
         work.Stop();
 
         Assert.Null(await work.Ended.WaitAsync(Patience));
@@ -65,13 +80,34 @@ public sealed class ControllerWorkTests
     [Fact]
     public async Task What_work_throws_is_kept_but_for_its_own_cancellation()
     {
-        Assert.Equal("no disk", (await Begin((_, _) => throw new IOException("no disk"), lastsFor: 60).Ended.WaitAsync(Patience))?.Message);
-        Assert.IsType<TaskCanceledException>(await Begin((_, _) => Task.FromCanceled(new CancellationToken(true)), lastsFor: 60).Ended.WaitAsync(Patience)); // Of a call of its own that timed out.
+        Assert.Equal(
+            "no disk",
+            (await Begin((_, _) => throw new IOException("no disk"), lastsFor: 60).Ended.WaitAsync(Patience))?.Message
+        );
+        Assert.IsType<TaskCanceledException>(
+            await Begin((_, _) => Task.FromCanceled(new CancellationToken(true)), lastsFor: 60)
+                .Ended.WaitAsync(Patience)
+        ); // Of a call of its own that timed out.
     }
 
     private TimeSpan Now => _clock.GetElapsedTime(0);
 
-    private ControllerWork Begin(Func<ControllerTerm, CancellationToken, Task> run, double lastsFor = 0.2, double stopWithin = 0.1) =>
-        new("c", 7, Now, new ControllerTimes { Clock = _clock, LastsFor = TimeSpan.FromSeconds(lastsFor), StopWithin = TimeSpan.FromSeconds(stopWithin) },
-            run, reason => _processEnded.TrySetResult(reason));
+    private ControllerWork Begin(
+        Func<ControllerTerm, CancellationToken, Task> run,
+        double lastsFor = 0.2,
+        double stopWithin = 0.1
+    ) =>
+        new(
+            "c",
+            7,
+            Now,
+            new ControllerTimes
+            {
+                Clock = _clock,
+                LastsFor = TimeSpan.FromSeconds(lastsFor),
+                StopWithin = TimeSpan.FromSeconds(stopWithin),
+            },
+            run,
+            reason => _processEnded.TrySetResult(reason)
+        );
 }

@@ -5,7 +5,9 @@ using ActorCluster.Tests.Shared;
 namespace ActorCluster.Tests.Controllers;
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresControllerStoreTests(PostgresServer server) : ControllerStoreTests, IClassFixture<PostgresServer>
+public sealed class PostgresControllerStoreTests(PostgresServer server)
+    : ControllerStoreTests,
+        IClassFixture<PostgresServer>
 {
     private readonly string _schema = PostgresServer.NewSchema();
 

@@ -48,10 +48,12 @@ internal sealed class SimulatedHost(string name, long incarnationId, double pace
     /// <summary>The store has said yes.</summary>
     public void Holds(bool isNew, ControllerRow seen, TimeSpan asked, TimeSpan lastsFor)
     {
-        if (!isNew && asked >= OverAt) return;
+        if (!isNew && asked >= OverAt)
+            return;
         if (isNew)
         {
-            if (seen.IncarnationId != IncarnationId) HeldSince = asked;
+            if (seen.IncarnationId != IncarnationId)
+                HeldSince = asked;
             (Token, EndsAt) = (seen.Token + 1, null);
         }
         (RenewedAt, OverAt) = (asked, asked + lastsFor);

@@ -21,7 +21,10 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         var proxy = nodes[2].Region<Tally>();
         var answers = new List<Task<long>>();
 
-        foreach (var handOver in (Func<Task>[])[() => nodes[2].Controllers.SwitchAsync("tally", "bob", first), nodes[1].StopAsync])
+        foreach (
+            var handOver in (Func<Task>[])
+                [() => nodes[2].Controllers.SwitchAsync("tally", "bob", first), nodes[1].StopAsync]
+        )
         {
             for (var done = handOver(); !done.IsCompleted; await Task.WhenAny(done, Task.Delay(2)))
                 answers.Add(proxy.Ask<long>("token", TestCluster.Patience));
@@ -29,7 +32,10 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         answers.Add(proxy.Ask<long>("token", TestCluster.Patience));
 
         Assert.Equal(first + 2, (await Task.WhenAll(answers)).Max());
-        Assert.Equal([$"start {first}", $"stop {first}", $"start {first + 1}", $"stop {first + 1}", $"start {first + 2}"], _log);
+        Assert.Equal(
+            [$"start {first}", $"stop {first}", $"start {first + 1}", $"stop {first + 1}", $"start {first + 2}"],
+            _log
+        );
     }
 
     [Fact]
@@ -41,8 +47,7 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
 
         await nodes[0].CrashAsync();
         await nodes[1].ServesWithAsync();
-        await TestCluster.UntilAsync("the next term",
-            () => _log, found => found.Contains($"start {before + 1}")); // Until then a message may go to the dead node.
+        await TestCluster.UntilAsync("the next term", () => _log, found => found.Contains($"start {before + 1}")); // Until then a message may go to the dead node.
 
         Assert.Equal(before + 1, await TokenAsync(nodes[1]));
     }
@@ -68,7 +73,8 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         var dropped = ann.CreateTestProbe();
         ann.System.EventStream.Subscribe(dropped, typeof(DeadLetter));
 
-        for (var i = 1; i <= 5; i++) ann.Region<Tally>().Tell(i);
+        for (var i = 1; i <= 5; i++)
+            ann.Region<Tally>().Tell(i);
         await dropped.FishForMessageAsync<DeadLetter>(letter => letter.Message is 2, TestCluster.Patience);
         await net.Start("bob").ServesWithAsync(ann);
 
@@ -95,11 +101,11 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             With = akka => akka.WithSingletonActor<Tally>("tally", (term, _) => term.Token switch
-            {
-                1 => Props.Create(() => new Tally(term.Token, _log)).WithDispatcher("no-such-dispatcher"),
-                2 => Props.Create(() => new Tally(term.Token, null!)),
-                _ => Props.Create(() => new Tally(term.Token, _log)),
-            }),
+                    {
+                        1 => Props.Create(() => new Tally(term.Token, _log)).WithDispatcher("no-such-dispatcher"),
+                        2 => Props.Create(() => new Tally(term.Token, null!)),
+                        _ => Props.Create(() => new Tally(term.Token, _log)),
+                    }),
         };
 
         Assert.Equal(3, await TokenAsync((await net.StartInOrderAsync("ann"))[0]));
@@ -118,12 +124,19 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
         });
     }
 
-    private static Task<long> TokenAsync(TestNode through) => through.Region<Tally>().Ask<long>("token", TestCluster.Patience);
+    private static Task<long> TokenAsync(TestNode through) =>
+        through.Region<Tally>().Ask<long>("token", TestCluster.Patience);
 
-    private TestNet Net(SingletonActorOptions options) => new(output)
-    {
-        With = akka => akka.WithSingletonActor<Tally>("tally", (term, _) => Props.Create(() => new Tally(term.Token, _log)), options),
-    };
+    private TestNet Net(SingletonActorOptions options) =>
+        new(output)
+        {
+            With = akka =>
+                akka.WithSingletonActor<Tally>(
+                    "tally",
+                    (term, _) => Props.Create(() => new Tally(term.Token, _log)),
+                    options
+                ),
+        };
 
     internal sealed class Tally(long token, ConcurrentQueue<string> log) : UntypedActor
     {
@@ -133,9 +146,12 @@ public sealed class SingletonActorTests(ITestOutputHelper output)
 
         protected override void OnReceive(object message)
         {
-            if (message is "token") Sender.Tell(token);
-            else if (message is "stop") Context.Stop(Self);
-            else log.Enqueue($"got {message}");
+            if (message is "token")
+                Sender.Tell(token);
+            else if (message is "stop")
+                Context.Stop(Self);
+            else
+                log.Enqueue($"got {message}");
         }
     }
 }

@@ -8,7 +8,8 @@ public sealed class SqliteControllerStoreTests : ControllerStoreTests
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-controller-");
 
-    private protected override StoreAddress Store => new(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False", "");
+    private protected override StoreAddress Store =>
+        new(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")};Pooling=False", "");
 
     public override async Task DisposeAsync()
     {

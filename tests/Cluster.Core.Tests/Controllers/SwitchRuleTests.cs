@@ -22,7 +22,14 @@ public sealed class SwitchRuleTests
     [InlineData("ann", "carl", 7, "not 7 carl does not answer; nothing was changed.")]
     [InlineData("ann>carl", "bob", 7, "not 7 c is on its way to carl.")]
     public void Only_the_term_that_was_named_ends(string row, string to, long term, string answer) =>
-        Assert.Equal(answer, Text(SwitchRule.Decide(s_plan, to, term, Row(row, 7), Rows.Of("ann bob carl dora eve:down"), incarnation => incarnation.Name != "carl")));
+        Assert.Equal(
+            answer,
+            Text(
+                SwitchRule.Decide(s_plan, to, term, Row(row, 7), Rows.Of("ann bob carl dora eve:down"), incarnation =>
+                    incarnation.Name != "carl"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("ann>bob", 7, "")]
@@ -30,13 +37,17 @@ public sealed class SwitchRuleTests
     [InlineData("bob", 8, "done 8 ")]
     [InlineData("carl", 8, "not 8 c went to carl: bob was lost meanwhile, or does not have it.")]
     [InlineData("ann", 7, "not 7 c stays with ann: bob was lost meanwhile.")]
-    public void What_became_of_a_wish_is_read_from_the_row(string row, long token, string answer) => Assert.Equal(answer, Text(SwitchRule.Outcome("c", "bob", 7, Row(row, token))));
+    public void What_became_of_a_wish_is_read_from_the_row(string row, long token, string answer) =>
+        Assert.Equal(answer, Text(SwitchRule.Outcome("c", "bob", 7, Row(row, token))));
 
     private static ControllerRow Row(string text, long token)
     {
         var (holder, wanted) = text.Split('>') is [var h, var w] ? (h, w) : (text, "");
-        return holder == "nobody" ? new ControllerRow("c", Token: token, Wanted: wanted) { Hosts = s_hosts } : new ControllerRow("c", holder, holder[0], token, 1, wanted) { Hosts = s_hosts };
+        return holder == "nobody"
+            ? new ControllerRow("c", Token: token, Wanted: wanted) { Hosts = s_hosts }
+            : new ControllerRow("c", holder, holder[0], token, 1, wanted) { Hosts = s_hosts };
     }
 
-    private static string Text(SwitchResult? result) => result is null ? "" : $"{(result.Done ? "done" : "not")} {result.Term} {result.Reason}";
+    private static string Text(SwitchResult? result) =>
+        result is null ? "" : $"{(result.Done ? "done" : "not")} {result.Term} {result.Reason}";
 }

@@ -20,7 +20,9 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await net.JoinRoomsAsync(ann);
 
-        ann.System.Stop(await ann.System.ActorSelection("/system/sharding/roomCoordinator").ResolveOne(TestCluster.Patience));
+        ann.System.Stop(
+            await ann.System.ActorSelection("/system/sharding/roomCoordinator").ResolveOne(TestCluster.Patience)
+        );
 
         await net.NotedAsync("ann Error: The region room on ann finds no coordinator");
         await TestCluster.UntilAsync("ann serves anew", () => (ann.Lives, ann.IsServing), found => found == (2, true));
@@ -32,10 +34,15 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     {
         await using var net = Net();
         var nodes = await net.StartInOrderAsync("ann", "bob");
-        foreach (var node in nodes) await (await RegionAsync(node, shard: node.Name)).Ask("order-17", TestCluster.Patience);
+        foreach (var node in nodes)
+            await (await RegionAsync(node, shard: node.Name)).Ask("order-17", TestCluster.Patience);
 
         await NotReadyAsync(nodes[0], "Entities of order are alive twice");
-        await TestCluster.UntilAsync("check says it", () => ToolTests.RunAsync("check", "--store", net.Store), run => run.Code == 1 && run.Said.Contains("different shards", StringComparison.Ordinal));
+        await TestCluster.UntilAsync(
+            "check says it",
+            () => ToolTests.RunAsync("check", "--store", net.Store),
+            run => run.Code == 1 && run.Said.Contains("different shards", StringComparison.Ordinal)
+        );
         Assert.Equal([1, 1], nodes.Select(n => n.Lives));
     }
 
@@ -44,7 +51,9 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     {
         await using var net = Net();
         var nodes = await net.StartInOrderAsync("ann", "bob");
-        var hostShard = typeof(ShardRegion).Assembly.GetTypes().Single(t => t.FullName!.EndsWith("ShardCoordinator+HostShard", StringComparison.Ordinal));
+        var hostShard = typeof(ShardRegion)
+            .Assembly.GetTypes()
+            .Single(t => t.FullName!.EndsWith("ShardCoordinator+HostShard", StringComparison.Ordinal));
 
         foreach (var node in nodes)
         {
@@ -53,7 +62,11 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
             await region.Ask("order-17", TestCluster.Patience);
         }
 
-        await TestCluster.UntilAsync("both begin anew", () => nodes.Select(n => n.Lives), lives => lives.All(l => l == 2));
+        await TestCluster.UntilAsync(
+            "both begin anew",
+            () => nodes.Select(n => n.Lives),
+            lives => lives.All(l => l == 2)
+        );
         await TestCluster.ServeAsync(nodes);
     }
 
@@ -67,16 +80,25 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
         await ann.ServesWithAsync();
         await ann.Rooms.JoinAsync("raku", "eve");
 
-        server.Execute("""
+        server.Execute(
+            """
             ALTER TABLE actorcluster.ac_journal DROP CONSTRAINT ac_journal_persistence_id_sequence_number_key;
             INSERT INTO actorcluster.ac_journal SELECT 999, persistence_id, sequence_number, deleted, created, identifier, manifest, message FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'
-            """);
+            """
+        );
 
         var mend = (await NotReadyAsync(ann, "ac_journal has no unique key")).Reason.Split("Run: ")[1];
         await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.SayAsync("raku", "eve", "refused"));
         Assert.Contains(ann.Status.Findings, f => f.Kind == "two-writers");
-        Assert.Matches("(?s)Two owners have written room/raku, from event 1 on.*fsync = off", (await ToolTests.RunAsync("check", "--store", $"postgres:{server.ConnectionString}")).Said);
-        Assert.Contains(": 1 up", (await ToolTests.RunAsync("status", "--store", $"postgres:{server.ConnectionString}")).Said, StringComparison.Ordinal);
+        Assert.Matches(
+            "(?s)Two owners have written room/raku, from event 1 on.*fsync = off",
+            (await ToolTests.RunAsync("check", "--store", $"postgres:{server.ConnectionString}")).Said
+        );
+        Assert.Contains(
+            ": 1 up",
+            (await ToolTests.RunAsync("status", "--store", $"postgres:{server.ConnectionString}")).Said,
+            StringComparison.Ordinal
+        );
         server.Execute($"DELETE FROM actorcluster.ac_journal WHERE ordering = 999; {mend}");
         Assert.Equal(2, (await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "taken"))).Seq);
     }
@@ -86,21 +108,34 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka => akka.AddHocon("akka.persistence.journal.actorcluster.replay-filter.mode = warn", HoconAddMode.Prepend),
+            With = akka =>
+                akka.AddHocon("akka.persistence.journal.actorcluster.replay-filter.mode = warn", HoconAddMode.Prepend),
             Settings = (_, o) => (o.Downing.Strategy, o.Downing.QuorumSize) = ("static-quorum", 2),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         Assert.Equal(
-            [(false, "Cluster:Downing:QuorumSize"), (false, "akka.persistence.journal.actorcluster.replay-filter.mode")], ann.Status.Findings.Select(f => (f.IsFault, f.Text.Split(' ')[0])));
+            [
+                (false, "Cluster:Downing:QuorumSize"),
+                (false, "akka.persistence.journal.actorcluster.replay-filter.mode"),
+            ],
+            ann.Status.Findings.Select(f => (f.IsFault, f.Text.Split(' ')[0]))
+        );
     }
 
     private static Task<IActorRef> RegionAsync(TestNode node, string shard) =>
-        ClusterSharding.Get(node.System).StartAsync("order", Props.Create<Echo>(), ClusterShardingSettings.Create(node.System), new AllIn(shard));
+        ClusterSharding
+            .Get(node.System)
+            .StartAsync("order", Props.Create<Echo>(), ClusterShardingSettings.Create(node.System), new AllIn(shard));
 
     private static Task<NodeReadiness> NotReadyAsync(TestNode node, string why) =>
-        TestCluster.UntilAsync(why, () => node.Get<IGatewayNode>().Readiness, ready => ready is (false, var reason) && reason.StartsWith(why, StringComparison.Ordinal));
+        TestCluster.UntilAsync(
+            why,
+            () => node.Get<IGatewayNode>().Readiness,
+            ready => ready is (false, var reason) && reason.StartsWith(why, StringComparison.Ordinal)
+        );
 
-    private TestNet Net() => new(output) { Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
+    private TestNet Net() =>
+        new(output) { Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
 
     private sealed class AllIn(string shard) : IMessageExtractor
     {

@@ -29,10 +29,14 @@ public sealed class ReplicationTests
             var store = new StoreAddress(true, $"{primary.ConnectionString};{settings}", "public");
             await using var db = await store.OpenAsync(SessionKind.Bulk);
             var found = await TestCluster.UntilAsync(
-                states, () => Replication.ReadAsync(db, store),
-                now => string.Join(' ', now!.ToRows().Select(row => row!["state"])) == states);
-            if (warning is null) Assert.Empty(found!.Findings);
-            else Assert.Contains(warning, Assert.Single(found!.Findings).Text, StringComparison.Ordinal);
+                states,
+                () => Replication.ReadAsync(db, store),
+                now => string.Join(' ', now!.ToRows().Select(row => row!["state"])) == states
+            );
+            if (warning is null)
+                Assert.Empty(found!.Findings);
+            else
+                Assert.Contains(warning, Assert.Single(found!.Findings).Text, StringComparison.Ordinal);
         }
     }
 }

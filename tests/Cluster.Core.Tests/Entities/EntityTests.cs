@@ -14,7 +14,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Xunit.Abstractions;
 using IWallets = ActorCluster.Entities.IEntities<
-    ActorCluster.Tests.Entities.Wallet, ActorCluster.Tests.Entities.WalletCommand, ActorCluster.Tests.Entities.WalletEvent>;
+    ActorCluster.Tests.Entities.Wallet,
+    ActorCluster.Tests.Entities.WalletCommand,
+    ActorCluster.Tests.Entities.WalletEvent
+>;
 
 namespace ActorCluster.Tests.Entities;
 
@@ -23,7 +26,10 @@ public sealed class EntityTests(ITestOutputHelper output)
 {
     private static readonly string[] s_ids = [.. Enumerable.Range(0, 12).Select(i => $"w/{i} é")];
 
-    private readonly FakeTimeProvider _clock = new(DateTimeOffset.UtcNow) { AutoAdvanceAmount = TimeSpan.FromMicroseconds(1) };
+    private readonly FakeTimeProvider _clock = new(DateTimeOffset.UtcNow)
+    {
+        AutoAdvanceAmount = TimeSpan.FromMicroseconds(1),
+    };
 
     [Fact]
     public async Task Commands_take_effect_once_and_streams_and_timers_go_on_when_a_node_dies()
@@ -59,11 +65,14 @@ public sealed class EntityTests(ITestOutputHelper output)
 
         await TestCluster.UntilAsync(
             "no timer is left",
-            () => new TestStore(nodes[1].Node.Store).Execute("SELECT 1 FROM ac_entity_timer"), found => found is null);
+            () => new TestStore(nodes[1].Node.Store).Execute("SELECT 1 FROM ac_entity_timer"),
+            found => found is null
+        );
     }
 
     [Fact]
-    public Task A_backup_has_events_keys_and_timers_which_fire_while_their_entities_are_unloaded() => RestoreAsync(store: null);
+    public Task A_backup_has_events_keys_and_timers_which_fire_while_their_entities_are_unloaded() =>
+        RestoreAsync(store: null);
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
@@ -81,24 +90,34 @@ public sealed class EntityTests(ITestOutputHelper output)
         var wallets = node.Get<IWallets>();
         var store = new TestStore(node.Node.Store);
         await AnswerAsync(() => wallets.SendAsync("good", new Pay(5), "eve"));
-        store.Execute("""
+        store.Execute(
+            """
             INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message)
             SELECT 'entity/wallet/newer', 1, 0, created, identifier, manifest, CAST('{"name":"future","at":1,"data":{}}' AS BLOB)
             FROM ac_journal WHERE persistence_id = 'entity/wallet/good'
-            """);
+            """
+        );
 
-        var thrown = await Assert.ThrowsAsync<EntityException>(() => wallets.SendAsync("good", new Misbehave("decide")));
+        var thrown = await Assert.ThrowsAsync<EntityException>(() =>
+            wallets.SendAsync("good", new Misbehave("decide"))
+        );
         var unreadable = await Assert.ThrowsAsync<EntityException>(() => wallets.GetAsync("newer"));
         var unheard = await Assert.ThrowsAsync<EntityException>(() => ListenAsync(wallets, "newer", count: 1));
 
-        Assert.Equal("Entity wallet/good: The rules have thrown InvalidOperationException: no decision", thrown.Message);
+        Assert.Equal(
+            "Entity wallet/good: The rules have thrown InvalidOperationException: no decision",
+            thrown.Message
+        );
         Assert.False(thrown.MayHaveTakenEffect || thrown.IsTransient);
-        Assert.All(
-            [unreadable, unheard], failure => Assert.Contains("No event is named 'future'", failure.Message, StringComparison.Ordinal));
+        Assert.All([unreadable, unheard], failure =>
+            Assert.Contains("No event is named 'future'", failure.Message, StringComparison.Ordinal)
+        );
         foreach (var id in new[] { "", "a\nb", "\ud800", new string('x', 129) })
             await Assert.ThrowsAsync<ArgumentException>("id", () => wallets.GetAsync(id));
         await Assert.ThrowsAsync<ArgumentException>("command", () => wallets.SendAsync("good", new UnlistedCommand()));
-        await Assert.ThrowsAsync<ArgumentException>("command", () => wallets.SendAsync("good", new Misbehave(new string('x', 40_000))));
+        await Assert.ThrowsAsync<ArgumentException>("command", () =>
+            wallets.SendAsync("good", new Misbehave(new string('x', 40_000)))
+        );
 
         // A timer whose rule fails is put off, and its entity still takes commands.
         await wallets.SendAsync("stuck", new Misbehave("throw"));
@@ -106,7 +125,8 @@ public sealed class EntityTests(ITestOutputHelper output)
         await TestCluster.UntilAsync(
             "it is put off",
             () => (long)store.Execute("SELECT due FROM ac_entity_timer")!,
-            found => found > DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
+            found => found > DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()
+        );
         Assert.Null((await wallets.SendAsync("stuck", new Limit(null))).Rejection);
 
         await node.Rooms.JoinAsync("good", "eve");
@@ -120,7 +140,10 @@ public sealed class EntityTests(ITestOutputHelper output)
     public async Task An_entity_with_new_rules_or_a_damaged_snapshot_replays_all_its_events_and_gets_its_timer()
     {
         var version = 1;
-        await using var net = new TestNet(output) { With = akka => akka.WithEntities("wallet", new Wallets { StateVersion = version }) };
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithEntities("wallet", new Wallets { StateVersion = version }),
+        };
         var node = (await net.StartInOrderAsync("ann"))[0];
         var store = new TestStore(node.Node.Store);
         string[] ids = ["outdated", "damaged"];
@@ -133,7 +156,9 @@ public sealed class EntityTests(ITestOutputHelper output)
         await node.Get<IWallets>().SendAsync("timed", new Limit(DateTimeOffset.UtcNow.AddDays(1)));
         await TestCluster.UntilAsync(
             "both have a snapshot",
-            () => (long)store.Execute("SELECT count(*) FROM ac_snapshot WHERE persistence_id LIKE 'entity/%'")!, found => found == 2);
+            () => (long)store.Execute("SELECT count(*) FROM ac_snapshot WHERE persistence_id LIKE 'entity/%'")!,
+            found => found == 2
+        );
         await node.StopAsync();
         store.Execute("UPDATE ac_snapshot SET snapshot = x'ffffff' WHERE persistence_id = 'entity/wallet/damaged'");
         store.Execute("DELETE FROM ac_entity_timer"); // As if the former rules had no timer.
@@ -142,10 +167,16 @@ public sealed class EntityTests(ITestOutputHelper output)
         await (node = net.Start("ann")).ServesWithAsync();
 
         foreach (var id in ids)
-            Assert.Equal(new EntityView<Wallet>(new Wallet(300), 100), await AnswerAsync(() => node.Get<IWallets>().GetAsync(id)));
+            Assert.Equal(
+                new EntityView<Wallet>(new Wallet(300), 100),
+                await AnswerAsync(() => node.Get<IWallets>().GetAsync(id))
+            );
         await AnswerAsync(() => node.Get<IWallets>().GetAsync("timed"));
-        await TestCluster.UntilAsync("the timer has a row",
-            () => store.Execute("SELECT 1 FROM ac_entity_timer"), found => found is not null);
+        await TestCluster.UntilAsync(
+            "the timer has a row",
+            () => store.Execute("SELECT 1 FROM ac_entity_timer"),
+            found => found is not null
+        );
     }
 
     [Fact]
@@ -158,10 +189,15 @@ public sealed class EntityTests(ITestOutputHelper output)
         var wallets = updated.GetRequiredService<IWallets>();
 
         foreach (var id in s_ids)
-            Assert.Equal(new EntityReply(1), await AnswerAsync(() => wallets.SendAsync(id, new Pay(5), once: Guid.AllBitsSet)));
+            Assert.Equal(
+                new EntityReply(1),
+                await AnswerAsync(() => wallets.SendAsync(id, new Pay(5), once: Guid.AllBitsSet))
+            );
 
         Assert.Equal(
-            ["actorcluster-entity-wallet", "shop"], Akka.Cluster.Cluster.Get(updated.GetRequiredService<Akka.Actor.ActorSystem>()).SelfRoles.Order());
+            ["actorcluster-entity-wallet", "shop"],
+            Akka.Cluster.Cluster.Get(updated.GetRequiredService<Akka.Actor.ActorSystem>()).SelfRoles.Order()
+        );
     }
 
     [Theory]
@@ -173,20 +209,27 @@ public sealed class EntityTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
 
-        var failure = await Assert.ThrowsAsync<ClusterStartException>(
-            () => cluster.StartAsync(akka => akka.WithEntities("wallet", new Wallets()).WithEntities(kind, new Wallets())));
+        var failure = await Assert.ThrowsAsync<ClusterStartException>(() =>
+            cluster.StartAsync(akka => akka.WithEntities("wallet", new Wallets()).WithEntities(kind, new Wallets()))
+        );
 
         Assert.Contains(cause, failure.Message, StringComparison.Ordinal);
     }
 
-    private static async Task<List<EntityEntry<WalletEvent>>> ListenAsync(IWallets wallets, string id, int count, long after = 0)
+    private static async Task<List<EntityEntry<WalletEvent>>> ListenAsync(
+        IWallets wallets,
+        string id,
+        int count,
+        long after = 0
+    )
     {
         using var limit = new CancellationTokenSource(TestCluster.Patience);
         var entries = new List<EntityEntry<WalletEvent>>();
         await foreach (var entry in wallets.ListenAsync(id, after, limit.Token))
         {
             entries.Add(entry);
-            if (entries.Count == count) break;
+            if (entries.Count == count)
+                break;
         }
 
         return entries;
@@ -220,9 +263,14 @@ public sealed class EntityTests(ITestOutputHelper output)
         await Task.WhenAll(Enumerable.Range(0, 150).Select(_ => wallets.SendAsync("w", new Pay(1))));
         await TestCluster.UntilAsync(
             "it has a snapshot",
-                () => new TestStore(node.Node.Store).Execute("SELECT 1 FROM ac_snapshot WHERE persistence_id = 'entity/wallet/w'"),
-                found => found is not null);
-        var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/kept", "--store", $"sqlite:{net.Store}"))["backup"]!;
+            () =>
+                new TestStore(node.Node.Store).Execute(
+                    "SELECT 1 FROM ac_snapshot WHERE persistence_id = 'entity/wallet/w'"
+                ),
+            found => found is not null
+        );
+        var backup = (string)
+            (await ToolTests.JsonAsync("backup", $"{net.Folder}/kept", "--store", $"sqlite:{net.Store}"))["backup"]!;
         await node.StopAsync();
         await ToolTests.JsonAsync("restore", backup, "--store", store);
         _clock.Advance(TimeSpan.FromHours(1));
@@ -231,12 +279,17 @@ public sealed class EntityTests(ITestOutputHelper output)
 
         // The table is read, because a call would wake the entity and so fire its timer.
         var restored = new TestStore(node.Node.Store);
-        await TestCluster.UntilAsync("the timer has fired",
-            () => restored.Execute("SELECT 1 FROM ac_entity_timer"), found => found is null);
+        await TestCluster.UntilAsync(
+            "the timer has fired",
+            () => restored.Execute("SELECT 1 FROM ac_entity_timer"),
+            found => found is null
+        );
         wallets = node.Get<IWallets>();
-        var events = await PersistenceQuery.Get(node.System).ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier)
+        var events = await PersistenceQuery
+            .Get(node.System)
+            .ReadJournalFor<ClusterReadJournal>(ClusterReadJournal.Identifier)
             .CurrentEventsByPersistenceId("entity/wallet/w", 152, long.MaxValue)
-                .RunWith(Sink.Seq<EventEnvelope>(), node.System.Materializer());
+            .RunWith(Sink.Seq<EventEnvelope>(), node.System.Materializer());
         Assert.Equal([new Paid(1), new Expired()], events.Select(envelope => wallets.Read(envelope)!.Event));
         Assert.Equal(events.Select(wallets.Read), await ListenAsync(wallets, "w", count: 2, after: 151));
         Assert.Equal(new EntityReply(1), await wallets.SendAsync("w", new Pay(5), once: key));
@@ -244,9 +297,10 @@ public sealed class EntityTests(ITestOutputHelper output)
         await ToolTests.JsonAsync("check", "--store", store);
     }
 
-    private TestNet NewNet() => new(output)
-    {
-        Settings = (_, options) => options.Node.Clock = _clock,
-        With = akka => akka.WithEntities("wallet", new Wallets()),
-    };
+    private TestNet NewNet() =>
+        new(output)
+        {
+            Settings = (_, options) => options.Node.Clock = _clock,
+            With = akka => akka.WithEntities("wallet", new Wallets()),
+        };
 }

@@ -10,7 +10,11 @@ public sealed class JsonMemoryTests
 {
     private const long Now = 1_800_000_000_000;
 
-    private static readonly EntityKind<Wallet, WalletCommand, WalletEvent> s_kind = new("wallet", new Wallets(), new EntityOptions().Json);
+    private static readonly EntityKind<Wallet, WalletCommand, WalletEvent> s_kind = new(
+        "wallet",
+        new Wallets(),
+        new EntityOptions().Json
+    );
 
     private readonly IJsonMemory _memory = NewMemory();
     private readonly List<JsonEvent> _journal = [];
@@ -64,8 +68,16 @@ public sealed class JsonMemoryTests
         var pay = Call(new Pay(1));
         for (var i = 0; i < 90_000; i++)
         {
-            if (i == 70_000) _memory.Take(keyed, Now + i);
-            _memory.Take(pay with { Number = ++_number, Id = new CommandId(new ClientId((UInt128)(i % 300) + 1), (i / 300) + 1) }, Now + i);
+            if (i == 70_000)
+                _memory.Take(keyed, Now + i);
+            _memory.Take(
+                pay with
+                {
+                    Number = ++_number,
+                    Id = new CommandId(new ClientId((UInt128)(i % 300) + 1), (i / 300) + 1),
+                },
+                Now + i
+            );
         }
 
         Assert.Equal(new JsonResult(70_001), _memory.Take(keyed with { Number = ++_number }, Now + 90_000).Result);
@@ -74,7 +86,10 @@ public sealed class JsonMemoryTests
     [Fact]
     public void A_tuple_keeps_its_values()
     {
-        var json = new JsonSerializerOptions(new EntityOptions().Json) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+        var json = new JsonSerializerOptions(new EntityOptions().Json)
+        {
+            TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+        };
         var codec = new JsonCodec<Moved>(json, "event");
 
         Assert.Equal(new Moved((3, 4)), codec.Write(new Moved((3, 4))).ReadBack);
@@ -116,14 +131,16 @@ public sealed class JsonMemoryTests
         var memory = kind.NewMemory(kind.KeyOf("h"));
         memory.Replay(new JsonEvent(kind.Events.Write(new Release(0)).Written, Now, null), 1);
 
-        for (var i = 0; i < 10 && memory.TimerDue != 0; i++) memory.Fire(Now);
+        for (var i = 0; i < 10 && memory.TimerDue != 0; i++)
+            memory.Fire(Now);
 
         Assert.Equal(4, memory.Head);
         Assert.Empty(kind.ReadState(memory.Query(withState: true).State!));
     }
 
     [Fact]
-    public void Text_outside_ASCII_takes_its_bytes_in_UTF8() => Assert.Null(Take(new Misbehave(new string('ж', 16_000))).Result.Error);
+    public void Text_outside_ASCII_takes_its_bytes_in_UTF8() =>
+        Assert.Null(Take(new Misbehave(new string('ж', 16_000))).Result.Error);
 
     [Fact]
     public void An_event_of_an_older_version_is_upgraded_and_an_unknown_one_is_named()
@@ -133,7 +150,10 @@ public sealed class JsonMemoryTests
 
         Assert.Equal(300, StateOf(_memory).Balance);
         Assert.StartsWith(
-            "No event is named 'System.", Assert.Throws<InvalidDataException>(() => _memory.Replay(unknown, 2)).Message, StringComparison.Ordinal);
+            "No event is named 'System.",
+            Assert.Throws<InvalidDataException>(() => _memory.Replay(unknown, 2)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -142,8 +162,15 @@ public sealed class JsonMemoryTests
         Take(new Pay(5));
         var snapshot = (JsonSnapshot)_memory.Save(Now)!;
         var newer = new EntityKind<Wallet, WalletCommand, WalletEvent>(
-            "wallet", new Wallets { StateVersion = 2 }, new EntityOptions().Json);
-        var renamed = new EntityKind<Wallet, WalletCommand, WalletEvent>("wallet", new Wallets(), new JsonSerializerOptions());
+            "wallet",
+            new Wallets { StateVersion = 2 },
+            new EntityOptions().Json
+        );
+        var renamed = new EntityKind<Wallet, WalletCommand, WalletEvent>(
+            "wallet",
+            new Wallets(),
+            new JsonSerializerOptions()
+        );
 
         Assert.False(newer.NewMemory(s_kind.KeyOf("w")).TryRestore(snapshot, 1));
         Assert.False(renamed.NewMemory(s_kind.KeyOf("w")).TryRestore(snapshot, 1));
@@ -157,7 +184,8 @@ public sealed class JsonMemoryTests
 
         Assert.Matches(
             """^\{"name":"paid","at":1800000000000,"user":"ann","key":"0{30}ff:2","fingerprint":\d+,"data":\{"amount":5\}\}$""",
-            Encoding.UTF8.GetString(JsonRow.Write(_journal[0])));
+            Encoding.UTF8.GetString(JsonRow.Write(_journal[0]))
+        );
     }
 
     [Fact]
@@ -189,8 +217,13 @@ public sealed class JsonMemoryTests
     }
 
     private JsonCall Call(WalletCommand command) =>
-        new(s_kind.KeyOf("w"), ++_number, new CommandId(new ClientId((UInt128)_number), 1),
-            s_kind.Commands.Write(command).Written, User: null);
+        new(
+            s_kind.KeyOf("w"),
+            ++_number,
+            new CommandId(new ClientId((UInt128)_number), 1),
+            s_kind.Commands.Write(command).Written,
+            User: null
+        );
 
     private JsonTurn Take(WalletCommand command) => Take(Call(command));
 
@@ -204,7 +237,8 @@ public sealed class JsonMemoryTests
     private IJsonMemory Replayed()
     {
         var memory = NewMemory();
-        foreach (var stored in _journal) memory.Replay(Stored(stored), memory.Head + 1);
+        foreach (var stored in _journal)
+            memory.Replay(Stored(stored), memory.Head + 1);
         return memory;
     }
 
@@ -219,7 +253,8 @@ public sealed class JsonMemoryTests
 
         public Decision<Release> Decide(int[] state, Release command, CommandContext context) => command;
 
-        public int[] Apply(int[] state, Release happened) => happened.Seat == 0 ? [1, 2, 3] : [.. state.Except([happened.Seat])];
+        public int[] Apply(int[] state, Release happened) =>
+            happened.Seat == 0 ? [1, 2, 3] : [.. state.Except([happened.Seat])];
 
         public EntityTimer<Release>? TimerOf(int[] state) =>
             state is [var first, ..] ? new(DateTimeOffset.FromUnixTimeMilliseconds(Now), new Release(first)) : null;

@@ -55,43 +55,47 @@ public sealed class Wallets : IEntityRules<Wallet, WalletCommand, WalletEvent>
 
     public int StateVersion { get; init; } = 1;
 
-    public Decision<WalletEvent> Decide(Wallet state, WalletCommand command, CommandContext context) => command switch
-    {
-        Pay { Amount: 0 } => Decision.NoChange,
-        Pay pay when state.Balance + pay.Amount >= 0 => new Paid(pay.Amount),
-        Expire when state.Note == "throw" => throw new InvalidOperationException("no expiry"),
-        Expire when state.Balance > 0 => new Expired(),
-        Limit limit => new Limited(limit.Until),
-        Misbehave misbehave => Decision.Accept<WalletEvent>([new Paid(1), .. EventsOf(misbehave.How)]),
-        _ => Decision.Reject("TooLittle"),
-    };
+    public Decision<WalletEvent> Decide(Wallet state, WalletCommand command, CommandContext context) =>
+        command switch
+        {
+            Pay { Amount: 0 } => Decision.NoChange,
+            Pay pay when state.Balance + pay.Amount >= 0 => new Paid(pay.Amount),
+            Expire when state.Note == "throw" => throw new InvalidOperationException("no expiry"),
+            Expire when state.Balance > 0 => new Expired(),
+            Limit limit => new Limited(limit.Until),
+            Misbehave misbehave => Decision.Accept<WalletEvent>([new Paid(1), .. EventsOf(misbehave.How)]),
+            _ => Decision.Reject("TooLittle"),
+        };
 
-    public Wallet Apply(Wallet state, WalletEvent happened) => happened switch
-    {
-        Paid paid => state with { Balance = state.Balance + paid.Amount },
-        Expired => state with { Balance = 0 },
-        Limited limited => state with { ExpiresAt = limited.Until },
-        Noted { Text: "" } => throw new InvalidOperationException("no note"),
-        Noted noted => state with { Note = state.Note + noted.Text },
-        _ => state,
-    };
+    public Wallet Apply(Wallet state, WalletEvent happened) =>
+        happened switch
+        {
+            Paid paid => state with { Balance = state.Balance + paid.Amount },
+            Expired => state with { Balance = 0 },
+            Limited limited => state with { ExpiresAt = limited.Until },
+            Noted { Text: "" } => throw new InvalidOperationException("no note"),
+            Noted noted => state with { Note = state.Note + noted.Text },
+            _ => state,
+        };
 
-    public EntityTimer<WalletCommand>? TimerOf(Wallet state) => state.ExpiresAt is { } at ? new(at, new Expire()) : null;
+    public EntityTimer<WalletCommand>? TimerOf(Wallet state) =>
+        state.ExpiresAt is { } at ? new(at, new Expire()) : null;
 
     public WalletEvent? Upgrade(string name, JsonElement data) =>
         name == "paid-euros" ? new Paid(100 * data.GetProperty("euros").GetInt64()) : null;
 
-    private static IEnumerable<WalletEvent> EventsOf(string how) => how switch
-    {
-        "decide" => throw new InvalidOperationException("no decision"),
-        "apply" => [new Noted("")],
-        "unlisted" => [new UnlistedEvent()],
-        "lossy" => [new Lossy { Kept = 7 }],
-        "unwritable" => [new Unwritable(double.NaN)],
-        "null" => [null!],
-        "large event" => [new Noted(new string('x', 33_000))],
-        "large state" => Enumerable.Repeat(new Noted(new string('x', 30_000)), 4),
-        "many" => Enumerable.Repeat(new Paid(1), 100),
-        _ => [new Noted(how)],
-    };
+    private static IEnumerable<WalletEvent> EventsOf(string how) =>
+        how switch
+        {
+            "decide" => throw new InvalidOperationException("no decision"),
+            "apply" => [new Noted("")],
+            "unlisted" => [new UnlistedEvent()],
+            "lossy" => [new Lossy { Kept = 7 }],
+            "unwritable" => [new Unwritable(double.NaN)],
+            "null" => [null!],
+            "large event" => [new Noted(new string('x', 33_000))],
+            "large state" => Enumerable.Repeat(new Noted(new string('x', 30_000)), 4),
+            "many" => Enumerable.Repeat(new Paid(1), 100),
+            _ => [new Noted(how)],
+        };
 }

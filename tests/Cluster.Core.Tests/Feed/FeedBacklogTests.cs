@@ -43,7 +43,8 @@ public sealed class FeedBacklogTests
     public void Retries_that_hang_leave_half_of_the_workers_to_other_rooms()
     {
         var backlog = With(concurrency: 4, [.. Enumerable.Range(0, 10).Select(i => $"failing{i}")]);
-        for (var i = 0; i < 10; i++) Fail(backlog, TimeSpan.Zero);
+        for (var i = 0; i < 10; i++)
+            Fail(backlog, TimeSpan.Zero);
 
         Assert.Equal(2, Enumerable.Range(0, 4).Count(_ => backlog.Take(s_later) is not null));
         backlog.Add(Row("other"), TimeSpan.Zero);
@@ -79,7 +80,8 @@ public sealed class FeedBacklogTests
     {
         var backlog = With(concurrency: 1, [.. Enumerable.Range(1, FeedBacklog.RoomsMax - 1).Select(i => $"room{i}")]);
         Assert.False(backlog.WantsMore); // The workers are behind.
-        for (var i = 1; i < FeedBacklog.RoomsMax; i++) Fail(backlog, TimeSpan.Zero);
+        for (var i = 1; i < FeedBacklog.RoomsMax; i++)
+            Fail(backlog, TimeSpan.Zero);
         Assert.True(backlog.WantsMore);
 
         backlog.Add(Row("last"), TimeSpan.Zero);
@@ -140,7 +142,8 @@ public sealed class FeedBacklogTests
     private FeedBacklog With(int concurrency, params string[] rooms)
     {
         var backlog = new FeedBacklog(concurrency);
-        foreach (var room in rooms) backlog.Add(Row(room), TimeSpan.Zero);
+        foreach (var room in rooms)
+            backlog.Add(Row(room), TimeSpan.Zero);
         return backlog;
     }
 }

@@ -15,7 +15,9 @@ namespace ActorCluster.Tests.Feed;
 public sealed class SqliteFeedPumpTests() : FeedPumpTests(new TestStore());
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresFeedPumpTests(PostgresServer server) : FeedPumpTests(NewStore(server)), IClassFixture<PostgresServer>
+public sealed class PostgresFeedPumpTests(PostgresServer server)
+    : FeedPumpTests(NewStore(server)),
+        IClassFixture<PostgresServer>
 {
     private static TestStore NewStore(PostgresServer server)
     {
@@ -45,7 +47,8 @@ public abstract class FeedPumpTests : IAsyncLifetime
         _journal = new RoomJournal(_store.Address);
         _line = new StoreLine(_store.Address);
         _stuck = new StuckTable(_store.Address);
-        foreach (var statement in FeedFeature.Tables.SelectMany(tables => tables.Statements(_store.Address))) _store.Execute(statement);
+        foreach (var statement in FeedFeature.Tables.SelectMany(tables => tables.Statements(_store.Address)))
+            _store.Execute(statement);
     }
 
     private string Journal => _store.Address.Table("ac_journal");
@@ -85,8 +88,11 @@ public abstract class FeedPumpTests : IAsyncLifetime
 
         await HandledAsync("busy", 6_002);
         await HandledAsync("lobby", 5);
-        await TestCluster.UntilAsync("the cursor is at the end",
-            () => _store.Execute($"SELECT position FROM {Cursors}"), found => found is 6_007L);
+        await TestCluster.UntilAsync(
+            "the cursor is at the end",
+            () => _store.Execute($"SELECT position FROM {Cursors}"),
+            found => found is 6_007L
+        );
         Assert.Equal(0L, _store.Execute($"SELECT count(*) FROM {_store.Address.Table("ac_feed_stuck")}"));
     }
 
@@ -108,19 +114,24 @@ public abstract class FeedPumpTests : IAsyncLifetime
         await _stop();
         Start();
 
-        await TestCluster.UntilAsync("the conversation goes on",
-            () => _handled, found => found.Contains((RoomKey.Direct("ann", "bob"), 2)));
+        await TestCluster.UntilAsync(
+            "the conversation goes on",
+            () => _handled,
+            found => found.Contains((RoomKey.Direct("ann", "bob"), 2))
+        );
         Assert.Equal("room/failing", (await StuckAsync()).Room);
     }
 
     [Fact]
     public async Task Many_failing_rooms_whose_causes_no_database_would_store_let_another_pass()
     {
-        for (var i = 0; i < 12; i++) Write($"room/failing{i}", 1, 1);
+        for (var i = 0; i < 12; i++)
+            Write($"room/failing{i}", 1, 1);
         Write("room/lobby", 1, 2);
-        _before = (happened, _) => happened.Room == "lobby"
-            ? Task.CompletedTask
-            : throw new TaskCanceledException($"\0\ud800{new string('x', 100_000)}");
+        _before = (happened, _) =>
+            happened.Room == "lobby"
+                ? Task.CompletedTask
+                : throw new TaskCanceledException($"\0\ud800{new string('x', 100_000)}");
 
         Start();
 
@@ -135,8 +146,10 @@ public abstract class FeedPumpTests : IAsyncLifetime
         var hanging = new TaskCompletionSource<CancellationToken>(TaskCreationOptions.RunContinuationsAsynchronously);
         _before = (happened, cancel) =>
         {
-            if (happened.Entry.Seq > 1) return Task.CompletedTask;
-            if (++attempts == 1) throw new TimeoutException();
+            if (happened.Entry.Seq > 1)
+                return Task.CompletedTask;
+            if (++attempts == 1)
+                throw new TimeoutException();
             hanging.SetResult(cancel);
             return Task.Delay(Timeout.Infinite, cancel);
         };
@@ -146,8 +159,11 @@ public abstract class FeedPumpTests : IAsyncLifetime
 
         await SkipAsync(await StuckAsync());
 
-        await TestCluster.UntilAsync("the call is cancelled",
-            () => (token.IsCancellationRequested, _handled.Count), found => found is (true, > 0));
+        await TestCluster.UntilAsync(
+            "the call is cancelled",
+            () => (token.IsCancellationRequested, _handled.Count),
+            found => found is (true, > 0)
+        );
         Assert.Equal([("lobby", 2)], _handled);
     }
 
@@ -185,25 +201,42 @@ public abstract class FeedPumpTests : IAsyncLifetime
             DELETE FROM {_store.Address.Table("ac_feed_progress")};
             UPDATE {Journal} SET persistence_id = 'room/lobby', created = created + 1 WHERE ordering > 1;
             COMMIT
-            """);
+            """
+        );
         Write("room/lobby", 3, 3);
 
         await HandledAsync("lobby", 3);
     }
 
-    private void FailFor(string room, long seq) => _before = (happened, _) =>
-        happened.Room == room && happened.Entry.Seq == seq ? throw new InvalidOperationException("No.") : Task.CompletedTask;
+    private void FailFor(string room, long seq) =>
+        _before = (happened, _) =>
+            happened.Room == room && happened.Entry.Seq == seq
+                ? throw new InvalidOperationException("No.")
+                : Task.CompletedTask;
 
     private void Start()
     {
-        var setup = new FeedSetup(Name, new FeedOptions { Timeout = TimeSpan.FromHours(1) }, async (_, happened, _, cancel) =>
-        {
-            await _before(happened, cancel);
-            _handled.Enqueue((happened.Room, happened.Entry.Seq));
-        });
+        var setup = new FeedSetup(
+            Name,
+            new FeedOptions { Timeout = TimeSpan.FromHours(1) },
+            async (_, happened, _, cancel) =>
+            {
+                await _before(happened, cancel);
+                _handled.Enqueue((happened.Room, happened.Entry.Seq));
+            }
+        );
         var stop = new CancellationTokenSource();
-        var node = new NodeState(new RuntimeOptions { Store = new() { Sqlite = "never-opened.db" } }, ownsCluster: true);
-        var pump = new FeedPump(setup, _journal, new TaskRunner(node, NullLogger.Instance), _services, NullLogger.Instance);
+        var node = new NodeState(
+            new RuntimeOptions { Store = new() { Sqlite = "never-opened.db" } },
+            ownsCluster: true
+        );
+        var pump = new FeedPump(
+            setup,
+            _journal,
+            new TaskRunner(node, NullLogger.Instance),
+            _services,
+            NullLogger.Instance
+        );
         var running = pump.RunAsync(new ControllerTerm(Name, 1, () => stop.IsCancellationRequested), stop.Token);
         _stop = async () =>
         {
@@ -212,33 +245,57 @@ public abstract class FeedPumpTests : IAsyncLifetime
         };
     }
 
-    private void Write(string id, int from, int to) => _store.Execute(
-        $"""
-        WITH RECURSIVE numbers(seq) AS (SELECT {from} UNION ALL SELECT seq + 1 FROM numbers WHERE seq < {to})
-        INSERT INTO {Journal}(persistence_id, sequence_number, deleted, created, manifest, message)
-        SELECT '{id}', seq, FALSE, {DateTime.UtcNow.Ticks}, 'room.left.v1', {(_store.Address.IsPostgres ? "''" : "x''")} FROM numbers
-        """);
+    private void Write(string id, int from, int to) =>
+        _store.Execute(
+            $"""
+            WITH RECURSIVE numbers(seq) AS (SELECT {from} UNION ALL SELECT seq + 1 FROM numbers WHERE seq < {to})
+            INSERT INTO {Journal}(persistence_id, sequence_number, deleted, created, manifest, message)
+            SELECT '{id}', seq, FALSE, {DateTime.UtcNow.Ticks}, 'room.left.v1', {(
+                _store.Address.IsPostgres ? "''" : "x''"
+            )} FROM numbers
+            """
+        );
 
     /// <summary>Waits for a room's event, and expects each one up to it once and in order.</summary>
     private async Task HandledAsync(string room, int upTo)
     {
-        await TestCluster.UntilAsync($"{room} is handled up to {upTo}", () => _handled, found => found.Contains((room, upTo)));
+        await TestCluster.UntilAsync(
+            $"{room} is handled up to {upTo}",
+            () => _handled,
+            found => found.Contains((room, upTo))
+        );
         Assert.Equal(Enumerable.Range(1, upTo), _handled.Where(one => one.Room == room).Select(one => (int)one.Seq));
     }
 
-    private Task SavedAsync(long readTo, string waiting) => TestCluster.UntilAsync("the progress is saved",
-        () =>
-            _store.Execute($"SELECT 1 FROM {_store.Address.Table("ac_feed_progress")} WHERE read_to = {readTo} AND waiting = '{waiting}'"),
-        found => found is not null);
+    private Task SavedAsync(long readTo, string waiting) =>
+        TestCluster.UntilAsync(
+            "the progress is saved",
+            () =>
+                _store.Execute(
+                    $"SELECT 1 FROM {_store.Address.Table("ac_feed_progress")} WHERE read_to = {readTo} AND waiting = '{waiting}'"
+                ),
+            found => found is not null
+        );
 
     /// <summary>Waits until so many events are stuck, and returns the newest.</summary>
-    private async Task<StuckEvent> StuckAsync(int count = 1) => (await TestCluster.UntilAsync<List<(string Handler, StuckEvent Event)>>(
-        $"{count} events are stuck", () => _line.ReadAsync(db => _stuck.OldestAsync(db, 20)), all => all.Count == count))[^1].Event;
+    private async Task<StuckEvent> StuckAsync(int count = 1) =>
+        (
+            await TestCluster.UntilAsync<List<(string Handler, StuckEvent Event)>>(
+                $"{count} events are stuck",
+                () => _line.ReadAsync(db => _stuck.OldestAsync(db, 20)),
+                all => all.Count == count
+            )
+        )[^1].Event;
 
     private async Task SkipAsync(StuckEvent stuck)
     {
-        Assert.True(await _line.WriteAsync(db => _stuck.TrySetAsync(db, Name, stuck.Id, StuckRequest.None, StuckRequest.Skip)));
+        Assert.True(
+            await _line.WriteAsync(db => _stuck.TrySetAsync(db, Name, stuck.Id, StuckRequest.None, StuckRequest.Skip))
+        );
         await TestCluster.UntilAsync<string?>(
-            "it is skipped", () => _line.ReadAsync(db => _stuck.RequestOfAsync(db, Name, stuck.Id)), answer => answer == StuckRequest.Skipped);
+            "it is skipped",
+            () => _line.ReadAsync(db => _stuck.RequestOfAsync(db, Name, stuck.Id)),
+            answer => answer == StuckRequest.Skipped
+        );
     }
 }

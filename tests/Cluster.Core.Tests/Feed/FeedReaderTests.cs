@@ -25,21 +25,33 @@ public sealed class FeedReaderTests
         using var store = new TestStore();
         using var journal = new RoomJournal(store.Address);
         var expiry = new ExpiryRows(store.Address, new StoreReader(store.Address));
-        for (var seq = 1; seq <= 5; seq++) store.Execute(Insert(store, "room/old", seq));
-        store.Execute($"INSERT INTO {RoomSchema.FeedCursors} VALUES('slow', 2, {store.Address.Sql.NowMs}), ('quick', 5, {store.Address.Sql.NowMs})");
+        for (var seq = 1; seq <= 5; seq++)
+            store.Execute(Insert(store, "room/old", seq));
+        store.Execute(
+            $"INSERT INTO {RoomSchema.FeedCursors} VALUES('slow', 2, {store.Address.Sql.NowMs}), ('quick', 5, {store.Address.Sql.NowMs})"
+        );
 
         Assert.Equal((2, 2), await DeletableAsync());
         store.Execute($"UPDATE {RoomSchema.FeedCursors} SET seen_at = seen_at - 8 * 86400000 WHERE name = 'slow'");
         Assert.Equal((5, 5), await DeletableAsync());
 
-        async Task<(long, long)> DeletableAsync() => (
-            await journal.RetiredAsync("old", 5, new EventRetention(TimeSpan.FromDays(2), 0), DateTimeOffset.UtcNow),
-            (await expiry.RangeAsync("room/old", DateTime.UtcNow.Ticks)).LastExpired);
+        async Task<(long, long)> DeletableAsync() =>
+            (
+                await journal.RetiredAsync(
+                    "old",
+                    5,
+                    new EventRetention(TimeSpan.FromDays(2), 0),
+                    DateTimeOffset.UtcNow
+                ),
+                (await expiry.RangeAsync("room/old", DateTime.UtcNow.Ticks)).LastExpired
+            );
     }
 
     internal static string Insert(TestStore store, string id, int seq = 1) =>
         $"""
-        INSERT INTO {store.Address.Table("ac_journal")}(persistence_id, sequence_number, deleted, created, manifest, message)
-        VALUES('{id}', {seq}, FALSE, 1000, 'room.left.v1', {(store.Address.IsPostgres ? "''" : "x''")})
-        """;
+            INSERT INTO {store.Address.Table(
+                "ac_journal"
+            )}(persistence_id, sequence_number, deleted, created, manifest, message)
+            VALUES('{id}', {seq}, FALSE, 1000, 'room.left.v1', {(store.Address.IsPostgres ? "''" : "x''")})
+            """;
 }

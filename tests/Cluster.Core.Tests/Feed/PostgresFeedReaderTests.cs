@@ -36,19 +36,33 @@ public sealed class PostgresFeedReaderTests(PostgresServer server) : IClassFixtu
     public async Task Concurrent_writers_that_commit_out_of_order_lose_no_row()
     {
         using var store = NewPostgres();
-        var writing = Task.WhenAll(Enumerable.Range(0, 6).Select(writer => Task.Run(async () =>
-        {
-            var random = new Random(writer);
-            await using var db = await store.Address.OpenAsync(SessionKind.Bulk);
-            for (var i = 0; i < 100; i++)
-                await db.RunAsync($"BEGIN; {Insert(store, $"room/{writer}-{i}")}; SELECT pg_sleep({random.Next(8)} / 1000.0); {(i % 10 == 3 ? "ROLLBACK" : "COMMIT")}");
-        })));
+        var writing = Task.WhenAll(
+            Enumerable
+                .Range(0, 6)
+                .Select(writer =>
+                    Task.Run(async () =>
+                    {
+                        var random = new Random(writer);
+                        await using var db = await store.Address.OpenAsync(SessionKind.Bulk);
+                        for (var i = 0; i < 100; i++)
+                            await db.RunAsync(
+                                $"BEGIN; {Insert(store, $"room/{writer}-{i}")}; SELECT pg_sleep({random.Next(8)} / 1000.0); {(i % 10 == 3 ? "ROLLBACK" : "COMMIT")}"
+                            );
+                    })
+                )
+        );
         var (reader, read) = (new FeedReader(store.Address), new List<FeedRow>());
 
-        while (!writing.IsCompleted) await ReadAsync();
+        while (!writing.IsCompleted)
+            await ReadAsync();
         await writing;
 
-        await TestCluster.UntilAsync("all committed rows are read", ReadAsync, count => count == 540, TimeSpan.FromSeconds(10));
+        await TestCluster.UntilAsync(
+            "all committed rows are read",
+            ReadAsync,
+            count => count == 540,
+            TimeSpan.FromSeconds(10)
+        );
 
         async Task<int> ReadAsync()
         {

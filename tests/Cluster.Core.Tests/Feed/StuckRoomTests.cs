@@ -94,7 +94,8 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
             Services = (_, services) => services.AddSingleton(this),
         };
         var rooms = (await net.StartInOrderAsync("ann"))[0].Rooms;
-        foreach (var user in (string[])["kim", "lea", "max"]) await rooms.JoinAsync("busy", user);
+        foreach (var user in (string[])["kim", "lea", "max"])
+            await rooms.JoinAsync("busy", user);
         var sent = await rooms.SayAsync("busy", "kim", "@lea @max");
         await SayAsync(rooms, "busy", "@lea");
         await BegunAsync("@lea @max");
@@ -133,7 +134,10 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
         await net.NotedAsync($"Feed handler bot failed at event {id} (room/busy, seq 2)");
         await node.ShowsAsync(
-            "stuck", "handler room seq event cause", $"bot room/busy 2 {id} InvalidOperationException: No, thanks.");
+            "stuck",
+            "handler room seq event cause",
+            $"bot room/busy 2 {id} InvalidOperationException: No, thanks."
+        );
         var warning = await WarningAsync(node);
         Assert.Contains($"{id}", warning, StringComparison.Ordinal);
         Assert.DoesNotContain("busy", warning, StringComparison.Ordinal); // Findings are public.
@@ -158,8 +162,13 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         using var receiver = new ScriptedReceiver();
         await using var net = new TestNet(output)
         {
-            Settings = (_, options) => options.Webhooks["crm"] =
-                new() { Url = receiver.Url, Secret = "a secret of its own", Events = "message.sent" },
+            Settings = (_, options) =>
+                options.Webhooks["crm"] = new()
+                {
+                    Url = receiver.Url,
+                    Secret = "a secret of its own",
+                    Events = "message.sent",
+                },
         };
         var node = (await net.StartInOrderAsync("ann"))[0];
         await SayAsync(node.Rooms, "lobby", new string('会', 8_000), "second");
@@ -210,7 +219,10 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
         Assert.False(outcome.Done);
         Assert.StartsWith("The request is withdrawn", outcome.Reason, StringComparison.Ordinal);
-        Assert.Equal(StuckRequest.None, await node.Node.AdminLine.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id)));
+        Assert.Equal(
+            StuckRequest.None,
+            await node.Node.AdminLine.ReadAsync(db => table.RequestOfAsync(db, "bot", unknownToIt.Id))
+        );
     }
 
     [Fact]
@@ -274,13 +286,16 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     private static async Task SayAsync(IChatRooms rooms, string room, params string[] texts)
     {
         await rooms.JoinAsync(room, "kim");
-        foreach (var text in texts) await rooms.SayAsync(room, "kim", text);
+        foreach (var text in texts)
+            await rooms.SayAsync(room, "kim", text);
     }
 
     private static async Task<string> WarningAsync(TestNode node)
     {
-        string? Warning() => node.Features.Stages.Warnings.FirstOrDefault(
-            warning => $"{warning}".StartsWith("Feed handler bot", StringComparison.Ordinal));
+        string? Warning() =>
+            node.Features.Stages.Warnings.FirstOrDefault(warning =>
+                $"{warning}".StartsWith("Feed handler bot", StringComparison.Ordinal)
+            );
 
         await TestCluster.UntilAsync("the node warns", () => Warning(), found => found is not null);
         return Warning()!;
@@ -288,7 +303,11 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
     private static async Task<Guid> FindAsync(ConcurrentQueue<FeedEvent> events, string text)
     {
-        await TestCluster.UntilAsync($"the feed brings '{text}'", () => events, found => found.Any(e => e.Entry.Text == text));
+        await TestCluster.UntilAsync(
+            $"the feed brings '{text}'",
+            () => events,
+            found => found.Any(e => e.Entry.Text == text)
+        );
         return events.First(e => e.Entry.Text == text).Id;
     }
 
@@ -306,20 +325,23 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
     private Task<Guid> HandledAsync(string text) => FindAsync(_handled, text);
 
-    private TestNet Net(int concurrency) => new(output)
-    {
-        With = akka =>
+    private TestNet Net(int concurrency) =>
+        new(output)
         {
-            if (!_takesRequests) CoreFeatures.Of(akka).State.Capabilities.Remove("actorcluster:feed");
-            if (!_hasHandler) return;
-            akka.WithFeedHandler<Bot>("bot", feed =>
+            With = akka =>
             {
-                feed.Concurrency = concurrency;
-                feed.Timeout = TimeSpan.FromHours(1);
-            });
-        },
-        Services = (_, services) => services.AddSingleton(this),
-    };
+                if (!_takesRequests)
+                    CoreFeatures.Of(akka).State.Capabilities.Remove("actorcluster:feed");
+                if (!_hasHandler)
+                    return;
+                akka.WithFeedHandler<Bot>("bot", feed =>
+                {
+                    feed.Concurrency = concurrency;
+                    feed.Timeout = TimeSpan.FromHours(1);
+                });
+            },
+            Services = (_, services) => services.AddSingleton(this),
+        };
 
     private sealed class Push(StuckRoomTests test) : IMissedMessageHandler
     {
@@ -338,8 +360,10 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         {
             test._begun.Enqueue(feedEvent);
             var text = feedEvent.Entry.Text;
-            if (text.StartsWith("poison", StringComparison.Ordinal)) throw new InvalidOperationException($"No, thanks. {text}");
-            if (text is "first" or "slow") await test.Gate(text).Task.WaitAsync(cancel);
+            if (text.StartsWith("poison", StringComparison.Ordinal))
+                throw new InvalidOperationException($"No, thanks. {text}");
+            if (text is "first" or "slow")
+                await test.Gate(text).Task.WaitAsync(cancel);
             test._handled.Enqueue(feedEvent);
         }
     }

@@ -20,8 +20,10 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite(store).StartAsync();
         await site.MarkedAsync();
         var file = await site.SendAsync(300_000);
-        if (store == "folder") await File.WriteAllBytesAsync(OnlyObject, new byte[300_000]);
-        else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data)) WHERE part = 0");
+        if (store == "folder")
+            await File.WriteAllBytesAsync(OnlyObject, new byte[300_000]);
+        else
+            await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data)) WHERE part = 0");
         await site.SendAsync(6);
 
         var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
@@ -30,12 +32,27 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.WarnsAsync("check --contents");
         await site.ExpectToolAsync(["check", "--contents"], 1, $"{file.Id} in the store '{store}' is damaged");
         await site.ExpectToolAsync(["backup", site.Backups], 1, file.Id);
-        await site.ExpectToolAsync(["files", "move", "--to", store == "folder" ? "database" : "folder"], 1, ": 1 files", file.Id);
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, file.Id, "No backup that was searched has a sound copy");
+        await site.ExpectToolAsync(
+            ["files", "move", "--to", store == "folder" ? "database" : "folder"],
+            1,
+            ": 1 files",
+            file.Id
+        );
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups],
+            1,
+            file.Id,
+            "No backup that was searched has a sound copy"
+        );
         using var export = new MemoryStream();
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
-        var files = new ZipArchive(export).Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal));
-        Assert.Equal([".lost 0", ".pdf 6"], files.Select(entry => $"{Path.GetExtension(entry.Name)} {entry.Length}").Order());
+        var files = new ZipArchive(export).Entries.Where(entry =>
+            entry.FullName.StartsWith("files/", StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            [".lost 0", ".pdf 6"],
+            files.Select(entry => $"{Path.GetExtension(entry.Name)} {entry.Length}").Order()
+        );
     }
 
     [Fact]
@@ -47,7 +64,11 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
 
         await site.ExpectToolAsync(
-            ["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", $"{file.Id} in the store 'folder' is damaged");
+            ["backup", site.Backups, "--keep", "1"],
+            1,
+            $"kept: {whole}",
+            $"{file.Id} in the store 'folder' is damaged"
+        );
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files");
 
         await site.ExpectAsync(file.Id, 5);
@@ -68,8 +89,10 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.RunAsync("files", "put-back", site.Backups);
 
         await TestCluster.UntilAsync(
-            "the warning is gone", () => site.Node.Status.Findings,
-            findings => !findings.Any(finding => finding.Text.Contains("check --contents", StringComparison.Ordinal)));
+            "the warning is gone",
+            () => site.Node.Status.Findings,
+            findings => !findings.Any(finding => finding.Text.Contains("check --contents", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -107,7 +130,10 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var files = zip.Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal)).ToList();
         Assert.Equal([".pdf", ".lost"], files.Select(entry => Path.GetExtension(entry.Name)));
         Assert.InRange(files[0].Length, 1, Bytes - 1);
-        Assert.Equal(files[1].FullName, (string?)JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray()[^1]!["files"]![0]);
+        Assert.Equal(
+            files[1].FullName,
+            (string?)JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray()[^1]!["files"]![0]
+        );
     }
 
     [Fact]
@@ -132,7 +158,9 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     {
         var site = await NewSite("database").StartAsync();
         var file = await site.SendAsync(5);
-        await site.AskAsync("CREATE TABLE saved AS SELECT * FROM ac_file_part; UPDATE ac_file_part SET data = zeroblob(5)");
+        await site.AskAsync(
+            "CREATE TABLE saved AS SELECT * FROM ac_file_part; UPDATE ac_file_part SET data = zeroblob(5)"
+        );
         await site.ExpectToolAsync(["backup", site.Backups], 1);
         File.Delete(Path.Combine(Directory.GetDirectories(site.Backups).Single(), "in-database.txt"));
 
@@ -182,7 +210,12 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await site.BackUpAsync();
         var backup = await site.BackUpAsync();
         await File.WriteAllBytesAsync(Path.Combine(backup, "files", damaged.Id), new byte[5]);
-        await using var locked = File.Open(Path.Combine(backup, "files", unreadable.Id), FileMode.Open, FileAccess.Read, FileShare.None);
+        await using var locked = File.Open(
+            Path.Combine(backup, "files", unreadable.Id),
+            FileMode.Open,
+            FileAccess.Read,
+            FileShare.None
+        );
         var restored = NewSite(change: Elsewhere);
 
         await restored.ExpectToolAsync(["restore", backup], 1, "restored:", damaged.Id, unreadable.Id, "put-back");
@@ -228,8 +261,10 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     {
         var site = await NewSite(store).StartAsync();
         await site.SendAsync(5);
-        if (store == "folder") await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
-        else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+        if (store == "folder")
+            await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
+        else
+            await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
         await site.ExpectToolAsync(["backup", site.Backups], 1);
         var backup = Directory.GetDirectories(site.Backups).Single();
 
@@ -254,14 +289,21 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await using (File.Open(OnlyObject, FileMode.Open, FileAccess.Read, FileShare.None))
             await site.ExpectToolAsync(["files", "give-up", sound.Id, "--yes"], ExitCodes.Refused, "cannot be read");
         await site.ExpectToolAsync(["files", "give-up", "typo", "--yes"], ExitCodes.Refused, "typo");
-        await site.ExpectToolAsync(["files", "give-up", $" {lost.Id.ToUpperInvariant()}", "--yes"], 0, "given up: 1 files");
+        await site.ExpectToolAsync(
+            ["files", "give-up", $" {lost.Id.ToUpperInvariant()}", "--yes"],
+            0,
+            "given up: 1 files"
+        );
 
         await site.RunAsync("backup", site.Backups);
         await site.ExpectAsync(sound.Id, 6);
         using var export = new MemoryStream();
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
         var zip = new ZipArchive(export);
-        var paths = JsonNode.Parse(zip.GetEntry("messages.json")!.Open())!.AsArray().SelectMany(item => item!["files"]?.AsArray() ?? []);
+        var paths = JsonNode
+            .Parse(zip.GetEntry("messages.json")!.Open())!
+            .AsArray()
+            .SelectMany(item => item!["files"]?.AsArray() ?? []);
         Assert.Equal([".lost", ".pdf"], paths.Select(path => Path.GetExtension(zip.GetEntry($"{path}")!.Name)));
     }
 
@@ -277,7 +319,9 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var (code, said) = await ToolTests.RunAsync("verify", backup);
 
         Assert.Equal(1, code);
-        Assert.All([changed.Id, missing.Id, "2 of its 3 files"], text => Assert.Contains(text, said, StringComparison.Ordinal));
+        Assert.All([changed.Id, missing.Id, "2 of its 3 files"], text =>
+            Assert.Contains(text, said, StringComparison.Ordinal)
+        );
         Assert.DoesNotContain(sound.Id, said, StringComparison.Ordinal);
     }
 
@@ -301,18 +345,27 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Without_a_hash_damage_to_a_file_that_backups_have_only_inside_their_database_is_found_and_repaired(bool isMoved)
+    public async Task Without_a_hash_damage_to_a_file_that_backups_have_only_inside_their_database_is_found_and_repaired(
+        bool isMoved
+    )
     {
         var site = await NewSite("database").StartAsync();
         await site.MarkedAsync();
         var file = await SendWithoutHashAsync(site);
         var whole = await site.BackUpAsync();
-        if (isMoved) await site.RunAsync("files", "move", "--to", "folder");
-        if (isMoved) await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
-        else await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+        if (isMoved)
+            await site.RunAsync("files", "move", "--to", "folder");
+        if (isMoved)
+            await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
+        else
+            await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "is damaged");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed", "all"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups, "--replace-changed", "all"],
+            0,
+            "put back: 1 files"
+        );
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -326,7 +379,12 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.RunAsync("files", "move", "--to", "database");
 
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "in the store 'database' is damaged");
+        await site.ExpectToolAsync(
+            ["backup", site.Backups, "--keep", "1"],
+            1,
+            $"kept: {whole}",
+            "in the store 'database' is damaged"
+        );
         await site.RunAsync("files", "put-back", site.Backups, "--replace-changed", file.Id);
 
         await site.ExpectAsync(file.Id, 5);
@@ -342,7 +400,11 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(5));
 
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, $"--replace-changed {file.Id}");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups, "--replace-changed", new string('0', 32)], 1, "put back: 0");
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups, "--replace-changed", new string('0', 32)],
+            1,
+            "put back: 0"
+        );
 
         await site.ExpectAsync(file.Id, 5);
     }

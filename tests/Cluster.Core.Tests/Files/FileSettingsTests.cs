@@ -16,13 +16,15 @@ public sealed class FileSettingsTests
     [InlineData("-1", null)]
     [InlineData("2 GBit", null)]
     [InlineData("99999999999 TB", null)]
-    public void A_size_is_read_as_people_write_it(string text, long? bytes) => Assert.Equal(bytes, ByteSize.Parse(text));
+    public void A_size_is_read_as_people_write_it(string text, long? bytes) =>
+        Assert.Equal(bytes, ByteSize.Parse(text));
 
     [Fact]
     public void No_text_makes_the_parser_throw()
     {
         var random = new Random(37);
-        for (var i = 0; i < 5_000; i++) Assert.False(ByteSize.Parse(random.GetString("0019.,_' \nkKMgGiBboKİ-e", random.Next(9))) < 0);
+        for (var i = 0; i < 5_000; i++)
+            Assert.False(ByteSize.Parse(random.GetString("0019.,_' \nkKMgGiBboKİ-e", random.Next(9))) < 0);
     }
 
     [Theory]
@@ -34,7 +36,9 @@ public sealed class FileSettingsTests
     public void A_wrong_setting_is_named(string setting, string advice)
     {
         var options = new ClusterOptions();
-        Assert.Empty(ClusterOptionsBinder.Bind(options, [new($"Cluster:Files:{setting.Split('=')[0]}", setting.Split('=')[1])]));
+        Assert.Empty(
+            ClusterOptionsBinder.Bind(options, [new($"Cluster:Files:{setting.Split('=')[0]}", setting.Split('=')[1])])
+        );
         Assert.Contains(options.Files.Faults(), fault => fault.Contains(advice, StringComparison.Ordinal));
     }
 

@@ -24,16 +24,18 @@ internal sealed class FileSite : IAsyncDisposable
         _options = options;
         _cluster = new TestCluster(output)
         {
-            Times = times => times with
-            {
-                DiagnosticsInterval = TimeSpan.FromSeconds(1),
-                TaskFailureLasts = TimeSpan.Zero,
-                FileStoreInterval = StoreInterval ?? times.FileStoreInterval,
-            },
+            Times = times =>
+                times with
+                {
+                    DiagnosticsInterval = TimeSpan.FromSeconds(1),
+                    TaskFailureLasts = TimeSpan.Zero,
+                    FileStoreInterval = StoreInterval ?? times.FileStoreInterval,
+                },
             Services = (_, services) =>
             {
                 services.AddS3FileStore();
-                if (OwnStore is not null) services.AddSingleton(OwnStore);
+                if (OwnStore is not null)
+                    services.AddSingleton(OwnStore);
             },
             Settings = (_, node) =>
             {
@@ -90,14 +92,20 @@ internal sealed class FileSite : IAsyncDisposable
         return this;
     }
 
-    public Task MarkedAsync() => TestCluster.UntilAsync(
-        "the node has marked its store",
-        () => AskAsync(
-            $"""
-            SELECT count(*) FROM {Address.Table(FileTables.MarkersName)} m, {Address.Table(FileTables.MarkersName)} p
-            WHERE m.store NOT LIKE '% %' AND (p.store = m.store || ' place' OR m.store NOT IN ('folder', 's3'))
-            """),
-        count => count is > 0L);
+    public Task MarkedAsync() =>
+        TestCluster.UntilAsync(
+            "the node has marked its store",
+            () =>
+                AskAsync(
+                    $"""
+                    SELECT count(*) FROM {Address.Table(FileTables.MarkersName)} m, {Address.Table(
+                        FileTables.MarkersName
+                    )} p
+                    WHERE m.store NOT LIKE '% %' AND (p.store = m.store || ' place' OR m.store NOT IN ('folder', 's3'))
+                    """
+                ),
+            count => count is > 0L
+        );
 
     public async Task RestartAsync()
     {
@@ -108,8 +116,15 @@ internal sealed class FileSite : IAsyncDisposable
     /// <summary>Sends a message with the file that <see cref="Content"/> gives for that length.</summary>
     public async Task<(string Id, long Seq)> SendAsync(int bytes, string user = "ann")
     {
-        if (user != "ann") await Rooms.JoinAsync("lobby", user);
-        var file = await Rooms.UploadFromAsync("lobby", user, "会議 plan+é.pdf", new MemoryStream(Content(bytes)), bytes);
+        if (user != "ann")
+            await Rooms.JoinAsync("lobby", user);
+        var file = await Rooms.UploadFromAsync(
+            "lobby",
+            user,
+            "会議 plan+é.pdf",
+            new MemoryStream(Content(bytes)),
+            bytes
+        );
         return (file.Id, (await Rooms.SendAsync("lobby", user, new("here") { Files = [file] })).Seq);
     }
 
@@ -117,7 +132,9 @@ internal sealed class FileSite : IAsyncDisposable
     {
         var content = await Rooms.DownloadAsync("lobby", id);
         Assert.True(
-            content is not null && content.AsSpan().SequenceEqual(Content(bytes)), $"The file of {bytes} bytes has {content?.Length}.");
+            content is not null && content.AsSpan().SequenceEqual(Content(bytes)),
+            $"The file of {bytes} bytes has {content?.Length}."
+        );
     }
 
     public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).TidyAsync();
@@ -126,11 +143,14 @@ internal sealed class FileSite : IAsyncDisposable
     public async Task TidyLaterAsync()
     {
         foreach (var table in (string[])[FileTables.FilesName, FileTables.ObjectsName])
-            await AskAsync($"UPDATE {Address.Table(table)} SET at = at - {(long)TimeSpan.FromDays(2).TotalMilliseconds}");
+            await AskAsync(
+                $"UPDATE {Address.Table(table)} SET at = at - {(long)TimeSpan.FromDays(2).TotalMilliseconds}"
+            );
         await TidyAsync();
     }
 
-    public async Task<long> CountAsync(string table) => (long)(await AskAsync($"SELECT count(*) FROM {Address.Table(table)}"))!;
+    public async Task<long> CountAsync(string table) =>
+        (long)(await AskAsync($"SELECT count(*) FROM {Address.Table(table)}"))!;
 
     public async Task<object?> AskAsync(string sql)
     {
@@ -138,11 +158,15 @@ internal sealed class FileSite : IAsyncDisposable
         return await db.AskAsync(sql);
     }
 
-    public Task<(int Code, string Said)> ToolAsync(params string[] words) => ToolTests.RunAsync(
-    [
-        .. words, "--store", StoreOption,
-        .. OptionValues.Of(_options, "Cluster:Files").SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
-    ]);
+    public Task<(int Code, string Said)> ToolAsync(params string[] words) =>
+        ToolTests.RunAsync([
+            .. words,
+            "--store",
+            StoreOption,
+            .. OptionValues
+                .Of(_options, "Cluster:Files")
+                .SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
+        ]);
 
     /// <summary>Runs the tool, which must succeed. Returns what it said.</summary>
     public async Task<string> RunAsync(params string[] words)
@@ -156,7 +180,10 @@ internal sealed class FileSite : IAsyncDisposable
     public async Task ExpectToolAsync(string[] words, int code, params string[] texts)
     {
         var (found, said) = await ToolAsync(words);
-        Assert.True(found == code && texts.All(text => said.Contains(text, StringComparison.Ordinal)), $"{found}: {said}");
+        Assert.True(
+            found == code && texts.All(text => said.Contains(text, StringComparison.Ordinal)),
+            $"{found}: {said}"
+        );
     }
 
     /// <summary>Makes a whole backup in <see cref="Backups"/>, and returns its folder.</summary>
@@ -166,9 +193,12 @@ internal sealed class FileSite : IAsyncDisposable
         return Directory.GetDirectories(Backups).Max()!;
     }
 
-    public Task WarnsAsync(string text) => TestCluster.UntilAsync(
-        $"the node warns of '{text}'", () => Node.Status.Findings.Select(finding => finding.Text),
-        findings => findings.Any(finding => finding.Contains(text, StringComparison.Ordinal)));
+    public Task WarnsAsync(string text) =>
+        TestCluster.UntilAsync(
+            $"the node warns of '{text}'",
+            () => Node.Status.Findings.Select(finding => finding.Text),
+            findings => findings.Any(finding => finding.Contains(text, StringComparison.Ordinal))
+        );
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 }

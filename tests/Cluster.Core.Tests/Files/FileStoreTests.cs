@@ -27,7 +27,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
 
     public virtual async Task DisposeAsync()
     {
-        foreach (var site in _sites) await site.DisposeAsync();
+        foreach (var site in _sites)
+            await site.DisposeAsync();
     }
 
     [Fact]
@@ -58,12 +59,16 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
     {
         var site = await NewSite().StartAsync();
 
-        await Assert.ThrowsAsync<ArgumentException>(
-            () => site.Rooms.UploadFromAsync("lobby", "ann", "a", new MemoryStream(new byte[bytes]), Large));
+        await Assert.ThrowsAsync<ArgumentException>(() =>
+            site.Rooms.UploadFromAsync("lobby", "ann", "a", new MemoryStream(new byte[bytes]), Large)
+        );
 
         Assert.Empty(await ObjectsAsync());
         await site.TidyLaterAsync();
-        Assert.Equal((0, 0), (await site.CountAsync(FileTables.FilesName), await site.CountAsync(FileTables.ObjectsName)));
+        Assert.Equal(
+            (0, 0),
+            (await site.CountAsync(FileTables.FilesName), await site.CountAsync(FileTables.ObjectsName))
+        );
     }
 
     [Fact]
@@ -89,7 +94,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         var site = await NewSite(store: "database").StartAsync();
         await site.MarkedAsync();
         List<(string Id, int Bytes)> files = [];
-        foreach (var bytes in Enumerable.Range(Small, 8)) files.Add(((await site.SendAsync(bytes)).Id, bytes));
+        foreach (var bytes in Enumerable.Range(Small, 8))
+            files.Add(((await site.SendAsync(bytes)).Id, bytes));
 
         foreach (var (target, objects, pieces) in ((string, int, int)[])[(Store, 8, 0), ("database", 0, 16)])
         {
@@ -97,15 +103,16 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
             do
             {
                 await site.TidyAsync();
-                foreach (var (id, bytes) in files) await site.ExpectAsync(id, bytes);
-            }
-            while (!move.IsCompleted);
+                foreach (var (id, bytes) in files)
+                    await site.ExpectAsync(id, bytes);
+            } while (!move.IsCompleted);
 
             Assert.Contains("8 files", await move, StringComparison.Ordinal);
             Assert.Contains(" 0 files", await site.RunAsync("files", "move", "--to", target), StringComparison.Ordinal);
             await site.TidyLaterAsync();
             Assert.Equal((objects, pieces), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
-            foreach (var (id, bytes) in files) await site.ExpectAsync(id, bytes);
+            foreach (var (id, bytes) in files)
+                await site.ExpectAsync(id, bytes);
         }
     }
 
@@ -113,7 +120,9 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task The_files_of_a_database_of_0_2_1_are_moved_and_read_back_byte_for_byte()
     {
         var site = NewSite(onSqlite: true);
-        await using (var packed = new GZipStream(File.OpenRead("releases/e811d33/sqlite.db.gz"), CompressionMode.Decompress))
+        await using (
+            var packed = new GZipStream(File.OpenRead("releases/e811d33/sqlite.db.gz"), CompressionMode.Decompress)
+        )
         await using (var file = File.Create(site.Database))
             await packed.CopyToAsync(file);
         List<(string Room, string Id, byte[] Piece)> pieces;
@@ -121,10 +130,15 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         {
             pieces = await db.ReadAsync(
                 row => (row.GetString(0)["room/".Length..], row.GetString(1), row.GetFieldValue<byte[]>(2)),
-                "SELECT room, id, data FROM ac_file JOIN ac_file_part ON file = id ORDER BY id, part");
+                "SELECT room, id, data FROM ac_file JOIN ac_file_part ON file = id ORDER BY id, part"
+            );
         }
 
-        Assert.Contains("Update the nodes first", (await site.ToolAsync("files", "move", "--to", Store)).Said, StringComparison.Ordinal);
+        Assert.Contains(
+            "Update the nodes first",
+            (await site.ToolAsync("files", "move", "--to", Store)).Said,
+            StringComparison.Ordinal
+        );
         await site.StartAsync();
         await site.MarkedAsync();
         Assert.Contains("2 files", await site.RunAsync("files", "move", "--to", Store), StringComparison.Ordinal);
@@ -132,7 +146,10 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
 
         Assert.Equal(0, await site.CountAsync("ac_file_part"));
         foreach (var file in pieces.GroupBy(piece => (piece.Room, piece.Id)))
-            Assert.Equal(file.SelectMany(piece => piece.Piece), await site.Rooms.DownloadAsync(file.Key.Room, file.Key.Id));
+            Assert.Equal(
+                file.SelectMany(piece => piece.Piece),
+                await site.Rooms.DownloadAsync(file.Key.Room, file.Key.Id)
+            );
         await site.ExpectAsync((await site.SendAsync(9)).Id, 9);
     }
 
@@ -150,7 +167,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await restored.RunAsync("restore", backup);
         await restored.StartAsync();
         await restored.ExpectAsync(deleted.Id, 7);
-        foreach (var seq in (long[])[kept.Seq, deleted.Seq]) await restored.Rooms.DeleteAsync("lobby", "ann", seq);
+        foreach (var seq in (long[])[kept.Seq, deleted.Seq])
+            await restored.Rooms.DeleteAsync("lobby", "ann", seq);
         await restored.TidyLaterAsync();
 
         Assert.Single(await ObjectsAsync());
@@ -171,8 +189,17 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await site.ExpectToolAsync(["backup", site.Backups], 1, "made:", "1 that were lost", lost.Id);
         var (code, said) = await site.ToolAsync("check");
         Assert.True(
-            code == 1 && said.Contains(lost.Id, StringComparison.Ordinal) && !said.Contains(whole.Id, StringComparison.Ordinal), said);
-        await site.ExpectToolAsync(["files", "move", "--to", "database", "--json"], 1, """{"moved":1,"bytes":6,"unread":1,""", lost.Id);
+            code == 1
+                && said.Contains(lost.Id, StringComparison.Ordinal)
+                && !said.Contains(whole.Id, StringComparison.Ordinal),
+            said
+        );
+        await site.ExpectToolAsync(
+            ["files", "move", "--to", "database", "--json"],
+            1,
+            """{"moved":1,"bytes":6,"unread":1,""",
+            lost.Id
+        );
     }
 
     [Fact]
@@ -228,10 +255,12 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await site.MarkedAsync();
         var (large, tiny) = (await site.SendAsync(900_000), await site.SendAsync(5));
         var whole = await site.BackUpAsync();
-        if (isOf030) File.Delete(Path.Combine(whole, "in-database.txt"));
+        if (isOf030)
+            File.Delete(Path.Combine(whole, "in-database.txt"));
         await site.RunAsync("files", "move", "--to", Store);
         await site.TidyLaterAsync();
-        foreach (var key in await ObjectsAsync()) await RemoveAsync(key);
+        foreach (var key in await ObjectsAsync())
+            await RemoveAsync(key);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}");
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 2 files");
@@ -247,7 +276,8 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         var (lost, deleted) = (await site.SendAsync(5), await site.SendAsync(6));
         await site.BackUpAsync();
         var whole = await site.BackUpAsync();
-        foreach (var key in await ObjectsAsync()) await RemoveAsync(key);
+        foreach (var key in await ObjectsAsync())
+            await RemoveAsync(key);
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "put-back");
@@ -272,7 +302,11 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
     /// <summary>Null for SQLite.</summary>
     protected virtual string? NewDatabase() => null;
 
-    private protected FileSite NewSite(string? store = null, bool onSqlite = false, Action<FileStoreOptions>? change = null)
+    private protected FileSite NewSite(
+        string? store = null,
+        bool onSqlite = false,
+        Action<FileStoreOptions>? change = null
+    )
     {
         var options = Options;
         options.Store = store ?? Store;

@@ -22,16 +22,31 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await Task.Run(() =>
         {
             var objects = 0;
-            FaultPoints.Inject(
-                point => point is { Action: "store", Subject.Length: 32 } && ++objects > 1 ? new IOException("It is full.") : null);
+            FaultPoints.Inject(point =>
+                point is { Action: "store", Subject.Length: 32 } && ++objects > 1
+                    ? new IOException("It is full.")
+                    : null
+            );
             return restored.ExpectToolAsync(["restore", backup], 1, "It is full", "1 of 2 files");
         });
         foreach (var other in (string[])[$"Folder={Directory.CreateDirectory($"{Share} third")}", "Store=database"])
         {
             var (code, said) = await ToolTests.RunAsync(
-                "restore", backup, "--store", restored.StoreOption, "--files", "Store=folder", "--files", $"Folder={Share}", "--files",
-                other);
-            Assert.True(code == ExitCodes.Refused && said.Contains("Give the same --files", StringComparison.Ordinal), said);
+                "restore",
+                backup,
+                "--store",
+                restored.StoreOption,
+                "--files",
+                "Store=folder",
+                "--files",
+                $"Folder={Share}",
+                "--files",
+                other
+            );
+            Assert.True(
+                code == ExitCodes.Refused && said.Contains("Give the same --files", StringComparison.Ordinal),
+                said
+            );
         }
 
         await restored.RunAsync("restore", backup);
@@ -68,9 +83,11 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await Task.Run(() =>
         {
             var isKilled = false;
-            FaultPoints.Inject(point => (isKilled |= point.Subject.EndsWith("manifest.json", StringComparison.Ordinal))
-                ? new IOException("The process has ended.")
-                : null);
+            FaultPoints.Inject(point =>
+                (isKilled |= point.Subject.EndsWith("manifest.json", StringComparison.Ordinal))
+                    ? new IOException("The process has ended.")
+                    : null
+            );
             return site.ToolAsync("backup", site.Backups);
         });
         var remnant = Assert.Single(Directory.GetDirectories(site.Backups));
@@ -103,10 +120,15 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         var site = await NewSite(store: "database").StartAsync();
         await site.MarkedAsync();
         await site.SendAsync(5);
-        await NewSite(change: Elsewhere).ExpectToolAsync(["restore", await site.BackUpAsync()], 0, "files move --to folder");
+        await NewSite(change: Elsewhere)
+            .ExpectToolAsync(["restore", await site.BackUpAsync()], 0, "files move --to folder");
         await site.RunAsync("files", "move", "--to", "folder");
 
-        await site.ExpectToolAsync(["backup", site.Backups, "--without-files"], 0, "files outside the database: left out");
+        await site.ExpectToolAsync(
+            ["backup", site.Backups, "--without-files"],
+            0,
+            "files outside the database: left out"
+        );
     }
 
     [Fact]
@@ -121,7 +143,9 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await restored.RunAsync("restore", backup, "--adopt");
 
         await restored.StartAsync();
-        var unknown = await Assert.ThrowsAsync<UnknownUserException>(() => restored.Node.Get<IUserData>().EraseAsync("bob"));
+        var unknown = await Assert.ThrowsAsync<UnknownUserException>(() =>
+            restored.Node.Get<IUserData>().EraseAsync("bob")
+        );
         Assert.Contains("files prune", unknown.Message, StringComparison.Ordinal);
     }
 
@@ -137,7 +161,11 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await restored.ExpectToolAsync(["restore", backup], 1, file.Id);
 
         await restored.ExpectToolAsync(["files", "--json"], 0, "\"files\":1,", "\"lost\":1");
-        await restored.ExpectToolAsync(["check"], 1, $"Neither the database nor another store has the content of the file {file.Id}");
+        await restored.ExpectToolAsync(
+            ["check"],
+            1,
+            $"Neither the database nor another store has the content of the file {file.Id}"
+        );
         await restored.RunAsync("files", "put-back", site.Backups);
 
         await restored.StartAsync();
@@ -173,16 +201,23 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         await restored.StartAsync();
 
-        Assert.Equal("", (await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience)).Remains);
+        Assert.Equal(
+            "",
+            (await restored.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience)).Remains
+        );
     }
 
     [Fact]
     public async Task A_remnant_that_cannot_be_deleted_is_named_and_stops_no_backup()
     {
         var site = await NewSite().StartAsync();
-        var remnant = Directory.CreateDirectory(Path.Combine(site.Backups, "2001-01-01T000000.000Z.unfinished")).FullName;
+        var remnant = Directory
+            .CreateDirectory(Path.Combine(site.Backups, "2001-01-01T000000.000Z.unfinished"))
+            .FullName;
 
-        FaultPoints.Inject(point => point == new FaultPoint("delete", remnant) ? new UnauthorizedAccessException("Denied.") : null);
+        FaultPoints.Inject(point =>
+            point == new FaultPoint("delete", remnant) ? new UnauthorizedAccessException("Denied.") : null
+        );
 
         await site.ExpectToolAsync(["backup", site.Backups], 0, "made:", $"{remnant} is no whole backup");
     }
@@ -191,10 +226,17 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     public async Task A_backup_of_a_clock_that_was_far_ahead_is_named_and_displaces_none()
     {
         var site = await NewSite().StartAsync();
-        var ahead = await new NewBackup(site.Address, new BackupShelf(site.Backups)).MakeAsync(DateTimeOffset.UtcNow.AddYears(9), default);
+        var ahead = await new NewBackup(site.Address, new BackupShelf(site.Backups)).MakeAsync(
+            DateTimeOffset.UtcNow.AddYears(9),
+            default
+        );
         await site.RunAsync("backup", site.Backups);
 
-        await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 0, $"{ahead.Folder} is dated in the future");
+        await site.ExpectToolAsync(
+            ["backup", site.Backups, "--keep", "2"],
+            0,
+            $"{ahead.Folder} is dated in the future"
+        );
 
         Assert.Equal(3, Directory.GetDirectories(site.Backups).Length);
     }
@@ -217,7 +259,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     {
         var backup = await (await NewSite().StartAsync()).BackUpAsync();
 
-        await NewSite(change: options => options.Folder += "/unmounted").ExpectToolAsync(["restore", backup], 0, "does not exist");
+        await NewSite(change: options => options.Folder += "/unmounted")
+            .ExpectToolAsync(["restore", backup], 0, "does not exist");
     }
 
     [Fact]
@@ -230,7 +273,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         var whole = await site.BackUpAsync();
         File.Delete(path);
         await site.ExpectToolAsync(["backup", site.Backups], 1);
-        foreach (var backup in Directory.GetDirectories(site.Backups)) File.Delete(Path.Combine(backup, "in-database.txt"));
+        foreach (var backup in Directory.GetDirectories(site.Backups))
+            File.Delete(Path.Combine(backup, "in-database.txt"));
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "2"], 1, $"kept: {whole}");
 
@@ -264,7 +308,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         Exception? PruneFirst(FaultPoint point)
         {
-            if (point.Action == "rename" && point.Subject == old) Directory.Delete(old, recursive: true);
+            if (point.Action == "rename" && point.Subject == old)
+                Directory.Delete(old, recursive: true);
             return null;
         }
     }
@@ -284,7 +329,13 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         File.Delete(Path.Combine(damaged, "cluster.db"));
         await site.AskAsync("DELETE FROM ac_file_part");
 
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 0, "put back: 1 files", $"{bare} is not searched", damaged);
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups],
+            0,
+            "put back: 1 files",
+            $"{bare} is not searched",
+            damaged
+        );
 
         await site.ExpectAsync(file.Id, 5);
     }
@@ -372,9 +423,16 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.MarkedAsync();
         await site.SendAsync(300_000);
         await site.RunAsync("files", "move", "--to", "folder");
-        await site.ExpectToolAsync(["files", "--json"], 0, """{"store":"database","files":0,"bytes":0,"borrowed":0,"leftovers":1""");
+        await site.ExpectToolAsync(
+            ["files", "--json"],
+            0,
+            """{"store":"database","files":0,"bytes":0,"borrowed":0,"leftovers":1"""
+        );
         Assert.DoesNotContain(
-            "files move", await NewSite(change: Elsewhere).RunAsync("restore", await site.BackUpAsync()), StringComparison.Ordinal);
+            "files move",
+            await NewSite(change: Elsewhere).RunAsync("restore", await site.BackUpAsync()),
+            StringComparison.Ordinal
+        );
 
         await site.RunAsync("files", "move", "--to", "database");
 
@@ -387,7 +445,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         var site = await NewSite().StartAsync();
         await site.SendAsync(5);
         await site.RunAsync("backup", site.Backups, "--without-files");
-        var (_, said) = await NewSite(change: Elsewhere).ToolAsync("restore", Directory.GetDirectories(site.Backups).Single(), "--adopt");
+        var (_, said) = await NewSite(change: Elsewhere)
+            .ToolAsync("restore", Directory.GetDirectories(site.Backups).Single(), "--adopt");
         Assert.Contains("Give that one. The backup has no files.", said, StringComparison.Ordinal);
 
         var empty = NewSite();
@@ -412,7 +471,11 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         FaultPoints.Inject(point =>
         {
             if (point.Action == "write" && point.Subject.EndsWith("files.sha256", StringComparison.Ordinal))
-                ExecutionContext.Run(outer, _ => Task.Run(() => site.Node.Get<IUserData>().EraseAsync("bob")).Wait(), null);
+                ExecutionContext.Run(
+                    outer,
+                    _ => Task.Run(() => site.Node.Get<IUserData>().EraseAsync("bob")).Wait(),
+                    null
+                );
             return null;
         });
 
@@ -433,7 +496,11 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         FaultPoints.Inject(point =>
         {
             if (point.Action == "rename" && said is null)
-                ExecutionContext.Run(outer, _ => said = Task.Run(() => site.RunAsync("backup", site.Backups, "--keep", "1")).Result, null);
+                ExecutionContext.Run(
+                    outer,
+                    _ => said = Task.Run(() => site.RunAsync("backup", site.Backups, "--keep", "1")).Result,
+                    null
+                );
             return null;
         });
 
@@ -454,7 +521,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
             FaultPoints.Inject(point =>
                 point.Subject.StartsWith("after UPDATE ac_file_owner SET origin", StringComparison.Ordinal)
                     ? new IOException("Ended.")
-                    : null);
+                    : null
+            );
             return restored.ExpectToolAsync(["restore", backup, "--adopt"], 1);
         });
 
@@ -474,7 +542,10 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         await site.RestartAsync();
 
         await TestCluster.UntilAsync(
-            "a backup has the file", () => new BackupShelf(site.Backups).All.Select(backup => backup.Manifest.Files?.Count).ToList(),
-            counts => counts.Contains(1), TimeSpan.FromSeconds(20));
+            "a backup has the file",
+            () => new BackupShelf(site.Backups).All.Select(backup => backup.Manifest.Files?.Count).ToList(),
+            counts => counts.Contains(1),
+            TimeSpan.FromSeconds(20)
+        );
     }
 }

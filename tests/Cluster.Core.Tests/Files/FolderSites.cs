@@ -20,14 +20,20 @@ public abstract class FolderSites(ITestOutputHelper output) : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        foreach (var site in _sites) await site.DisposeAsync();
+        foreach (var site in _sites)
+            await site.DisposeAsync();
         _root.Remove();
     }
 
     protected static string[] ObjectsIn(string folder) =>
-        [.. Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Where(path => Path.GetFileName(path).Length == 32)];
+        [
+            .. Directory
+                .GetFiles(folder, "*", SearchOption.AllDirectories)
+                .Where(path => Path.GetFileName(path).Length == 32),
+        ];
 
-    protected void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
+    protected void Elsewhere(FileStoreOptions options) =>
+        options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
 
     private protected FileSite NewSite(string store = "folder", Action<FileStoreOptions>? change = null)
     {

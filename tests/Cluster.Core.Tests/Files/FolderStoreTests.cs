@@ -37,7 +37,11 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Directory.CreateDirectory(Share);
 
         foreach (var call in (Func<Task>[])[() => site.SendAsync(7), () => site.ExpectAsync(kept.Id, 5)])
-            Assert.Contains("not mounted", (await Assert.ThrowsAsync<ChatRoomException>(call)).Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "not mounted",
+                (await Assert.ThrowsAsync<ChatRoomException>(call)).Message,
+                StringComparison.Ordinal
+            );
         await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
         await Assert.ThrowsAsync<HostException>(site.TidyAsync);
         Assert.Contains("not mounted", (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
@@ -60,7 +64,15 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var other = Directory.CreateDirectory($"{Share}2");
 
         var (code, said) = await ToolTests.RunAsync(
-            "files", "move", "--to", "folder", "--store", site.Database, "--files", $"Folder={other}");
+            "files",
+            "move",
+            "--to",
+            "folder",
+            "--store",
+            site.Database,
+            "--files",
+            $"Folder={other}"
+        );
 
         Assert.True(code == ExitCodes.Refused && said.Contains("not the one", StringComparison.Ordinal), said);
         Assert.Empty(other.GetFileSystemInfos());
@@ -77,11 +89,13 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await TestCluster.UntilAsync(
             "the node warns",
             () => site.Node.Status.Findings,
-            found => found.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal)));
+            found => found.Any(finding => finding.Text.Contains("files forget folder", StringComparison.Ordinal))
+        );
         await TestCluster.UntilAsync(
             "the erasure has withdrawn the file",
             () => site.RunAsync("files", "--json"),
-            said => said.Contains("\"leftovers\":1", StringComparison.Ordinal));
+            said => said.Contains("\"leftovers\":1", StringComparison.Ordinal)
+        );
         Assert.False(erasure.IsCompleted);
 
         await site.RunAsync("files", "forget", "Folder", "--yes");
@@ -123,7 +137,9 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.RestartAsync();
         await ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Owners.ClaimAsync(); // As the node does by itself, at any moment.
 
-        foreach (var (secret, seq) in ((string, long)[])[("the new secret", first.Seq), ("that of a snapshot", second.Seq)])
+        foreach (
+            var (secret, seq) in ((string, long)[])[("the new secret", first.Seq), ("that of a snapshot", second.Seq)]
+        )
         {
             site.Secret = secret;
             await site.RestartAsync();
@@ -138,12 +154,18 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     {
         var site = await NewSite().StartAsync();
         await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{FileStores.Capability}', 'older')");
-        await TestCluster.UntilAsync("the node knows", () => !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.MayLeaveDatabase());
+        await TestCluster.UntilAsync("the node knows", () =>
+            !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.MayLeaveDatabase()
+        );
 
         await site.SendAsync(5);
 
         Assert.Empty(await ObjectsAsync());
-        Assert.Contains("Update it first", (await site.ToolAsync("files", "move", "--to", "folder")).Said, StringComparison.Ordinal);
+        Assert.Contains(
+            "Update it first",
+            (await site.ToolAsync("files", "move", "--to", "folder")).Said,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -151,7 +173,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     {
         var site = await NewSite(change: options => options.MaxSize = "1,5 kb").StartAsync();
         Assert.Contains(
-            "1.5 KB", (await Assert.ThrowsAsync<ArgumentException>(() => site.SendAsync(1_537))).Message, StringComparison.Ordinal);
+            "1.5 KB",
+            (await Assert.ThrowsAsync<ArgumentException>(() => site.SendAsync(1_537))).Message,
+            StringComparison.Ordinal
+        );
         var file = await site.SendAsync(1_536);
 
         await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), [1]);
@@ -201,11 +226,17 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var data = site.Node.Get<IUserData>();
         using var export = new MemoryStream();
         await data.ExportAsync("ann", export);
-        var files = new ZipArchive(export).Entries.Where(entry => entry.FullName.StartsWith("files/", StringComparison.Ordinal));
-        Assert.Equal([".pdf 7", ".unreadable 0"], files.Select(entry => $"{Path.GetExtension(entry.Name)} {entry.Length}").Order());
+        var files = new ZipArchive(export).Entries.Where(entry =>
+            entry.FullName.StartsWith("files/", StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            [".pdf 7", ".unreadable 0"],
+            files.Select(entry => $"{Path.GetExtension(entry.Name)} {entry.Length}").Order()
+        );
         var ofAnn = data.EraseAsync("ann");
         await site.WarnsAsync(
-            $"erasure fails on node: 1 deleted files are left. The file store 'folder' cannot delete the object {path[^32..]}");
+            $"erasure fails on node: 1 deleted files are left. The file store 'folder' cannot delete the object {path[^32..]}"
+        );
         Assert.Equal("", (await data.EraseAsync("eve").WaitAsync(TestCluster.Patience)).Remains);
         Assert.False(ofAnn.IsCompleted);
         Assert.Empty(await ObjectsAsync());
@@ -294,7 +325,13 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
         await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
 
-        await contents.ReplaceAsync(file.Id, new MemoryStream(FileSite.Content(900_000)), 900_000, contents.Stores.Database, default);
+        await contents.ReplaceAsync(
+            file.Id,
+            new MemoryStream(FileSite.Content(900_000)),
+            900_000,
+            contents.Stores.Database,
+            default
+        );
 
         Assert.Equal(0, await site.CountAsync("ac_file_part"));
     }
@@ -309,7 +346,8 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         long? writtenAtFirstRead = null;
         FaultPoints.Inject(point =>
         {
-            if (point.Action == "read") writtenAtFirstRead ??= export.Length;
+            if (point.Action == "read")
+                writtenAtFirstRead ??= export.Length;
             return null;
         });
 
@@ -342,10 +380,15 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
-        await site.AskAsync($"""
+        await site.AskAsync(
+            $"""
             UPDATE ac_file_object SET state = 'replaced';
-            INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'current', owner, at FROM ac_file_object
-            """);
+            INSERT INTO ac_file_object SELECT '{new string(
+                '0',
+                32
+            )}', file, 's3', 'current', owner, at FROM ac_file_object
+            """
+        );
 
         await Assert.ThrowsAsync<HostException>(site.TidyLaterAsync);
 
@@ -364,7 +407,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         tool.Owners.Secrets = ["a secret that was rotated since"];
         ofNodes.Owners.Secrets = [site.Secret];
 
-        Assert.Equal((true, false), (await tool.Owners.IsSecretUnknownAsync(), await ofNodes.Owners.IsSecretUnknownAsync()));
+        Assert.Equal(
+            (true, false),
+            (await tool.Owners.IsSecretUnknownAsync(), await ofNodes.Owners.IsSecretUnknownAsync())
+        );
     }
 
     [Fact]
@@ -373,8 +419,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var site = await NewSite().StartAsync();
         await site.BackUpAsync();
         List<string> ids = [];
-        for (var bytes = 1; bytes <= 25; bytes++) ids.Add((await site.SendAsync(bytes)).Id);
-        foreach (var path in await ObjectsAsync()) File.Delete(path);
+        for (var bytes = 1; bytes <= 25; bytes++)
+            ids.Add((await site.SendAsync(bytes)).Id);
+        foreach (var path in await ObjectsAsync())
+            File.Delete(path);
 
         await site.ExpectToolAsync(["check"], 1, [.. ids]);
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, [.. ids]);
@@ -392,7 +440,11 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         await File.WriteAllBytesAsync(path, FileSite.Content(5)); // As from the store's own backup.
 
-        Assert.Contains("files prune", (await data.EraseAsync("fay").WaitAsync(TestCluster.Patience)).Remains, StringComparison.Ordinal);
+        Assert.Contains(
+            "files prune",
+            (await data.EraseAsync("fay").WaitAsync(TestCluster.Patience)).Remains,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -414,14 +466,19 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Theory]
     [InlineData("database", "folder")]
     [InlineData("folder", "database")]
-    public async Task The_former_copy_of_a_file_that_its_new_store_has_lost_stays_and_is_put_back(string former, string target)
+    public async Task The_former_copy_of_a_file_that_its_new_store_has_lost_stays_and_is_put_back(
+        string former,
+        string target
+    )
     {
         var site = await NewSite(store: former).StartAsync();
         await site.MarkedAsync();
         var file = await site.SendAsync(300_000);
         await site.RunAsync("files", "move", "--to", target);
-        if (target == "folder") File.Delete((await ObjectsAsync()).Single());
-        else await site.AskAsync("DELETE FROM ac_file_part");
+        if (target == "folder")
+            File.Delete((await ObjectsAsync()).Single());
+        else
+            await site.AskAsync("DELETE FROM ac_file_part");
 
         await site.TidyLaterAsync();
 
@@ -446,11 +503,16 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await site.WarnsAsync("The file store 'folder' is not configured here");
     }
 
-    protected override void Elsewhere(FileStoreOptions options) => options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
+    protected override void Elsewhere(FileStoreOptions options) =>
+        options.Folder = _root.CreateSubdirectory("elsewhere").FullName;
 
     protected override Task<List<string>> ObjectsAsync() =>
         Task.FromResult(
-            Directory.GetFiles(Share, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file).Length == 32).ToList());
+            Directory
+                .GetFiles(Share, "*", SearchOption.AllDirectories)
+                .Where(file => Path.GetFileName(file).Length == 32)
+                .ToList()
+        );
 
     protected override Task RemoveAsync(string key) => Task.Run(() => File.Delete(key));
 }

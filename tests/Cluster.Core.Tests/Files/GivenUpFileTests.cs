@@ -32,9 +32,10 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await DamageAsync();
         await site.ExpectToolAsync(["check", "--contents"], 1, file.Id);
 
-        Task DamageAsync() => store == "folder"
-            ? File.WriteAllBytesAsync(OnlyObject, new byte[5])
-            : site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
+        Task DamageAsync() =>
+            store == "folder"
+                ? File.WriteAllBytesAsync(OnlyObject, new byte[5])
+                : site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
     }
 
     [Fact]
@@ -49,7 +50,14 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         await site.ExpectToolAsync(["check", "--contents"], 0, id, "put-back");
         using (File.OpenHandle(path, share: FileShare.None))
         {
-            foreach (var words in (string[][])[["check"], ["backup", site.Backups], ["files", "move", "--to", "database"]])
+            foreach (
+                var words in (string[][])
+                    [
+                        ["check"],
+                        ["backup", site.Backups],
+                        ["files", "move", "--to", "database"],
+                    ]
+            )
                 await site.ExpectToolAsync(words, 1, id);
         }
     }
@@ -75,8 +83,10 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
-        if (isDamaged) await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
-        else File.Delete(OnlyObject);
+        if (isDamaged)
+            await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
+        else
+            File.Delete(OnlyObject);
         await site.RunAsync("files", "give-up", file.Id, "--yes");
 
         await site.RunAsync("files", "move", "--to", "database");
@@ -111,7 +121,8 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(5);
         var former = OnlyObject;
-        foreach (var store in (string[])["database", "folder"]) await site.RunAsync("files", "move", "--to", store);
+        foreach (var store in (string[])["database", "folder"])
+            await site.RunAsync("files", "move", "--to", store);
         File.Delete(Objects.Single(path => path != former));
         await site.AskAsync("DELETE FROM ac_file_part");
         using var unreadable = File.OpenHandle(former, share: FileShare.None);

@@ -49,7 +49,10 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Theory]
     [InlineData("database", "move", "--to", "folder")]
     [InlineData("folder", "put-back", "--same-store")]
-    public async Task Users_get_a_file_that_the_tool_has_written_to_an_old_copy_of_the_folder(string store, params string[] words)
+    public async Task Users_get_a_file_that_the_tool_has_written_to_an_old_copy_of_the_folder(
+        string store,
+        params string[] words
+    )
     {
         FileStoreOptions options = null!;
         var site = await NewSite(store, given => options = given).StartAsync();
@@ -58,7 +61,13 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var file = await site.SendAsync(300_000);
         await site.BackUpAsync();
         Elsewhere(options);
-        File.Copy(marker, Path.Combine(Directory.CreateDirectory(Path.Combine(options.Folder, "ma")).FullName, Path.GetFileName(marker)));
+        File.Copy(
+            marker,
+            Path.Combine(
+                Directory.CreateDirectory(Path.Combine(options.Folder, "ma")).FullName,
+                Path.GetFileName(marker)
+            )
+        );
 
         await site.RunAsync(["files", .. words, .. words is ["put-back", _] ? (string[])[site.Backups] : []]);
 
@@ -79,13 +88,16 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var site = await NewSite().StartAsync();
         await site.SendAsync(5);
         await site.AskAsync(
-            $"INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'replaced', owner, at FROM ac_file_object");
+            $"INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'replaced', owner, at FROM ac_file_object"
+        );
         var backup = await site.BackUpAsync();
         await site.Node.StopAsync();
         var restored = NewSite();
         await Task.Run(async () =>
         {
-            FaultPoints.Inject(point => point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null);
+            FaultPoints.Inject(point =>
+                point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null
+            );
             await restored.ExpectToolAsync(["restore", backup, "--adopt"], 1, "Run restore again");
         });
 
@@ -104,13 +116,18 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var restored = NewSite(change: given => Elsewhere(options = given));
         await Task.Run(async () =>
         {
-            FaultPoints.Inject(point => point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null);
+            FaultPoints.Inject(point =>
+                point.Subject.Contains("SET at = 0", StringComparison.Ordinal) ? new IOException("Cut.") : null
+            );
             await restored.ExpectToolAsync(["restore", backup], 1, "Run restore again");
         });
-        var written = Directory.GetFiles(options.Folder, "*", SearchOption.AllDirectories)
+        var written = Directory
+            .GetFiles(options.Folder, "*", SearchOption.AllDirectories)
             .Single(path => Path.GetFileName(path).Length == 32);
-        if (isLost) File.Delete(written);
-        else await File.WriteAllBytesAsync(written, new byte[5]);
+        if (isLost)
+            File.Delete(written);
+        else
+            await File.WriteAllBytesAsync(written, new byte[5]);
 
         await restored.RunAsync("restore", backup);
 
@@ -171,10 +188,15 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
         var file = await site.SendAsync(5);
         Directory.Delete(Share, recursive: true);
 
-        var failure = await Assert.ThrowsAsync<HostException>(() => site.Node.Get<IRoomFiles>().OpenAsync(file.Id, 0, 5, default));
+        var failure = await Assert.ThrowsAsync<HostException>(() =>
+            site.Node.Get<IRoomFiles>().OpenAsync(file.Id, 0, 5, default)
+        );
 
         Assert.Contains("files forget", failure.Message, StringComparison.Ordinal);
-        Assert.Equal("The file store 'folder' is unavailable. The server's diagnostics have the cause.", failure.ForClients);
+        Assert.Equal(
+            "The file store 'folder' is unavailable. The server's diagnostics have the cause.",
+            failure.ForClients
+        );
     }
 
     [Fact]

@@ -20,12 +20,27 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         await site.Node.StopAsync();
-        if (!hasRecordedPlace) await site.AskAsync("DELETE FROM ac_file_marker WHERE store = 'folder place'"); // As with nodes of 0.3.0.
+        if (!hasRecordedPlace)
+            await site.AskAsync("DELETE FROM ac_file_marker WHERE store = 'folder place'"); // As with nodes of 0.3.0.
         _options.Folder = OldCopy;
 
-        foreach (var words in (string[][])[["give-up", file.Id, "--yes"], ["put-back", backup], ["prune", "--yes", "--despite-lost-files"]])
+        foreach (
+            var words in (string[][])
+                [
+                    ["give-up", file.Id, "--yes"],
+                    ["put-back", backup],
+                    ["prune", "--yes", "--despite-lost-files"],
+                ]
+        )
             await site.ExpectToolAsync(["files", .. words], ExitCodes.Refused, "old copy", "--same-store");
-        foreach (var words in (string[][])[["check"], ["backup", site.Backups]]) await site.ExpectToolAsync(words, 1, "old copy");
+        foreach (
+            var words in (string[][])
+                [
+                    ["check"],
+                    ["backup", site.Backups],
+                ]
+        )
+            await site.ExpectToolAsync(words, 1, "old copy");
 
         Assert.Empty(ObjectsIn(OldCopy));
         await site.ExpectToolAsync(["files", "give-up", file.Id, "--yes", "--same-store"], 0, "given up: 1 files");
@@ -34,16 +49,24 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [Theory]
     [InlineData("restore")]
     [InlineData("dump")]
-    public async Task After_an_adoption_of_the_copy_nodes_warn_and_delete_nothing_until_their_store_is_adopted(string way)
+    public async Task After_an_adoption_of_the_copy_nodes_warn_and_delete_nothing_until_their_store_is_adopted(
+        string way
+    )
     {
         var former = await StartAndCopyAsync();
         var (kept, deleted) = (await former.SendAsync(5), await former.SendAsync(6));
         var backup = await former.BackUpAsync();
         await former.Node.StopAsync();
         var heir = NewSite(change: given => (_options = given).Folder = OldCopy);
-        if (way == "dump") await former.AskAsync($"VACUUM INTO '{heir.Database}'");
+        if (way == "dump")
+            await former.AskAsync($"VACUUM INTO '{heir.Database}'");
 
-        await heir.ExpectToolAsync(way == "dump" ? ["files", "adopt", "--yes"] : ["restore", backup, "--adopt"], 0, Share, "copy");
+        await heir.ExpectToolAsync(
+            way == "dump" ? ["files", "adopt", "--yes"] : ["restore", backup, "--adopt"],
+            0,
+            Share,
+            "copy"
+        );
 
         _options.Folder = Share;
         await heir.StartAsync();
@@ -122,7 +145,10 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         var site = await NewSite(change: given => _options = given).StartAsync();
         await site.MarkedAsync();
         var marker = Directory.GetFiles(Path.Combine(Share, "ma")).Single();
-        File.Copy(marker, Path.Combine(Directory.CreateDirectory(Path.Combine(OldCopy, "ma")).FullName, Path.GetFileName(marker)));
+        File.Copy(
+            marker,
+            Path.Combine(Directory.CreateDirectory(Path.Combine(OldCopy, "ma")).FullName, Path.GetFileName(marker))
+        );
         return site;
     }
 }

@@ -29,17 +29,22 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Theory]
     [InlineData("restore")]
     [InlineData("dump")]
-    public async Task A_database_whose_store_another_has_adopted_deletes_nothing_there_until_it_adopts_it_again(string way)
+    public async Task A_database_whose_store_another_has_adopted_deletes_nothing_there_until_it_adopts_it_again(
+        string way
+    )
     {
         var retired = await NewSite().StartAsync();
         var first = await retired.SendAsync(5);
         var backup = await retired.BackUpAsync();
         await retired.Node.StopAsync();
         var heir = NewSite();
-        if (way == "restore") await heir.RunAsync("restore", backup, "--adopt");
-        else await retired.AskAsync($"VACUUM INTO '{heir.Database}'");
+        if (way == "restore")
+            await heir.RunAsync("restore", backup, "--adopt");
+        else
+            await retired.AskAsync($"VACUUM INTO '{heir.Database}'");
         await heir.StartAsync();
-        if (way == "dump") await heir.RunAsync("files", "adopt", "--yes");
+        if (way == "dump")
+            await heir.RunAsync("files", "adopt", "--yes");
         var later = await heir.SendAsync(6);
 
         await retired.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, "has adopted");
@@ -55,7 +60,11 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await heir.RunAsync("files", "prune", "--yes");
         await retired.RunAsync("files", "adopt", "--yes");
         await retired.TidyAsync();
-        await heir.ExpectToolAsync(["files", "prune", "--yes", "--despite-lost-files"], ExitCodes.Refused, "has adopted");
+        await heir.ExpectToolAsync(
+            ["files", "prune", "--yes", "--despite-lost-files"],
+            ExitCodes.Refused,
+            "has adopted"
+        );
     }
 
     [Theory]
@@ -69,7 +78,8 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await first.AskAsync($"VACUUM INTO '{second.Database}'");
         second.Secret = "the secret of the second";
         await second.StartAsync();
-        if (kind == "retired") await second.RunAsync("files", "adopt", "--yes");
+        if (kind == "retired")
+            await second.RunAsync("files", "adopt", "--yes");
         var (live, other) = kind == "retired" ? (second, first) : (first, second);
         await live.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.Patience);
         await TestCluster.UntilAsync("the file is erased", () => Objects, objects => objects is []);
@@ -77,7 +87,8 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await other.ExpectToolAsync(["files", "put-back", backup], kind == "retired" ? 1 : 0, "files adopt");
 
         Assert.Empty(Objects);
-        if (kind == "copy") await other.ExpectAsync(file.Id, 5);
+        if (kind == "copy")
+            await other.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
@@ -171,12 +182,18 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         var site = await NewSite("database").StartAsync();
         await site.MarkedAsync();
         await site.SendAsync(5);
-        await TestCluster.UntilAsync("the node has noted its place", () => site.CountAsync("ac_origin"), count => count == 1);
+        await TestCluster.UntilAsync(
+            "the node has noted its place",
+            () => site.CountAsync("ac_origin"),
+            count => count == 1
+        );
         await site.BackUpAsync();
         var manifest = Path.Combine(Directory.GetDirectories(site.Backups).Single(), "manifest.json");
         var place = (string)(await site.AskAsync("SELECT place FROM ac_origin"))!;
         await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest)).Replace(place, InContainer));
-        await site.AskAsync($"UPDATE ac_origin SET place = '{InContainer}'; UPDATE ac_file_owner SET origin = '{InContainer}'");
+        await site.AskAsync(
+            $"UPDATE ac_origin SET place = '{InContainer}'; UPDATE ac_file_owner SET origin = '{InContainer}'"
+        );
 
         await site.RunAsync("files", "move", "--to", "folder");
         await site.AskAsync("UPDATE ac_file_owner SET at = 0"); // As beside nodes of 0.3.0, which seal no other path's.
@@ -213,7 +230,10 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await final.StartAsync();
 
         await TestCluster.UntilAsync(
-            "the node has sealed the owners", () => final.AskAsync("SELECT count(*) FROM ac_file_owner WHERE at = 0"), left => left is 0L);
+            "the node has sealed the owners",
+            () => final.AskAsync("SELECT count(*) FROM ac_file_owner WHERE at = 0"),
+            left => left is 0L
+        );
         Assert.DoesNotContain("\"borrowed\":1", await final.RunAsync("files", "--json"), StringComparison.Ordinal);
     }
 

@@ -17,9 +17,18 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
     public async Task The_tool_repairs_prunes_and_moves_the_files_of_the_other_stores()
     {
         var (site, inFolder, inMine) = await WithOneFileInEachAsync();
-        File.Move(OnlyObject, Path.Combine(Directory.CreateDirectory(Path.Combine(Share, "00")).FullName, new string('0', 32)));
+        File.Move(
+            OnlyObject,
+            Path.Combine(Directory.CreateDirectory(Path.Combine(Share, "00")).FullName, new string('0', 32))
+        );
 
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 1 files", "cannot reach", "'mine'");
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups],
+            1,
+            "put back: 1 files",
+            "cannot reach",
+            "'mine'"
+        );
         await site.ExpectToolAsync(["files", "prune", "--yes"], 0, "pruned: 1 files");
         await site.ExpectToolAsync(["files", "move", "--to", "database"], 1, "moved to database: 1 files", "'mine'");
 
@@ -97,8 +106,10 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
         site.Schedule.Folder = site.Backups;
         await site.RestartAsync();
         await TestCluster.UntilAsync(
-            "the node has made a backup", () => Directory.Exists(site.Backups) ? Directory.GetDirectories(site.Backups, "*Z") : [],
-            backups => backups is not []);
+            "the node has made a backup",
+            () => Directory.Exists(site.Backups) ? Directory.GetDirectories(site.Backups, "*Z") : [],
+            backups => backups is not []
+        );
         _options.Store = "database"; // For the tool.
         return (site, inFolder.Id, inMine.Id);
     }

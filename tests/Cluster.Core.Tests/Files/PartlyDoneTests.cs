@@ -30,7 +30,15 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
         await site.MarkedAsync();
         await site.SendAsync(5);
 
-        var (_, (code, said)) = await OvertakeAsync(site, "SELECT data FROM", "files", "move", "--to", "folder", "--json");
+        var (_, (code, said)) = await OvertakeAsync(
+            site,
+            "SELECT data FROM",
+            "files",
+            "move",
+            "--to",
+            "folder",
+            "--json"
+        );
 
         Assert.Equal(1, code);
         Assert.Contains("\"later\":1", said, StringComparison.Ordinal);
@@ -55,7 +63,9 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
 
         await Task.Run(() =>
         {
-            FaultPoints.Inject(point => point is { Action: "store", Subject: "heir" } ? new IOException("Read-only file system") : null);
+            FaultPoints.Inject(point =>
+                point is { Action: "store", Subject: "heir" } ? new IOException("Read-only file system") : null
+            );
             return NewSite().ExpectToolAsync(["restore", backup, "--adopt"], 1, "can still delete");
         });
     }
@@ -151,7 +161,9 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
 
         await Task.Run(() =>
         {
-            FaultPoints.Inject(point => point.Action == "write" ? new ArgumentOutOfRangeException(nameof(point)) : null); // So is EFBIG.
+            FaultPoints.Inject(point =>
+                point.Action == "write" ? new ArgumentOutOfRangeException(nameof(point)) : null
+            ); // So is EFBIG.
             return site.ExpectToolAsync(["backup", site.Backups], 1, file.Id, "too large");
         });
     }
@@ -162,14 +174,19 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     public async Task An_object_that_does_not_answer_stops_only_itself_but_many_are_a_failure_of_their_store(int silent)
     {
         var site = await NewSite().StartAsync();
-        for (var file = 0; file < 9; file++) await site.SendAsync(5);
+        for (var file = 0; file < 9; file++)
+            await site.SendAsync(5);
         var keys = Objects.Select(Path.GetFileName).Take(silent).ToList();
         var waits = 0;
 
         await Task.Run(() =>
         {
             FaultPoints.Inject(point => point.Action == "store" && keys.Contains(point.Subject) ? Silence() : null);
-            return site.ExpectToolAsync(["backup", site.Backups], 1, silent == 1 ? $"cannot read the object {keys[0]}" : "cannot be used");
+            return site.ExpectToolAsync(
+                ["backup", site.Backups],
+                1,
+                silent == 1 ? $"cannot read the object {keys[0]}" : "cannot be used"
+            );
         });
 
         Assert.Equal(silent == 1 ? 1 : 0, Directory.GetDirectories(site.Backups).Length);
@@ -179,7 +196,11 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     }
 
     /// <summary>Runs the tool, and sends a file of 6 bytes when that first runs such a statement.</summary>
-    private static async Task<(string Id, (int Code, string Said) Tool)> OvertakeAsync(FileSite site, string sql, params string[] words)
+    private static async Task<(string Id, (int Code, string Said) Tool)> OvertakeAsync(
+        FileSite site,
+        string sql,
+        params string[] words
+    )
     {
         string? id = null;
         var tool = await Task.Run(() =>
@@ -191,7 +212,8 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
 
         Exception? SendOnce(FaultPoint point)
         {
-            if (id is not null || !point.Subject.StartsWith(sql, StringComparison.Ordinal)) return null;
+            if (id is not null || !point.Subject.StartsWith(sql, StringComparison.Ordinal))
+                return null;
             id = "";
             id = site.SendAsync(6).GetAwaiter().GetResult().Id;
             return null;

@@ -72,7 +72,10 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
 
             var badPiece = damaged / Piece * Piece;
             Assert.Equal(from < badPiece + Piece && end > badPiece, isDamaged);
-            Assert.True(s_sound.AsSpan(from..(isDamaged ? Math.Max(from, badPiece) : end)).SequenceEqual(content), $"round {round}");
+            Assert.True(
+                s_sound.AsSpan(from..(isDamaged ? Math.Max(from, badPiece) : end)).SequenceEqual(content),
+                $"round {round}"
+            );
         }
 
         int Place() => random.Next(2) == 0 ? edges[random.Next(edges.Length)] : random.Next(Bytes);
@@ -84,7 +87,8 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
         var (whole, inParts, known) = (new PieceChecksums(), new PieceChecksums(), new PieceChecksums());
 
         whole.Append(s_sound);
-        foreach (var part in s_sound.Chunk(70_001)) inParts.Append(part);
+        foreach (var part in s_sound.Chunk(70_001))
+            inParts.Append(part);
         known.Append("123456789"u8);
 
         Assert.Equal(16, whole.ToArray().Length);
@@ -92,9 +96,15 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
         Assert.Equal("E3069283", Convert.ToHexString(known.ToArray()));
     }
 
-    private Task DamageAsync(int at) => File.WriteAllBytesAsync(OnlyObject, [.. s_sound[..at], (byte)~s_sound[at], .. s_sound[(at + 1)..]]);
+    private Task DamageAsync(int at) =>
+        File.WriteAllBytesAsync(OnlyObject, [.. s_sound[..at], (byte)~s_sound[at], .. s_sound[(at + 1)..]]);
 
-    private static async Task<(byte[] Content, bool IsDamaged)> ReadAsync(FileSite site, string id, long offset, long length)
+    private static async Task<(byte[] Content, bool IsDamaged)> ReadAsync(
+        FileSite site,
+        string id,
+        long offset,
+        long length
+    )
     {
         using var got = new MemoryStream();
         await using var content = await site.Node.Get<IRoomFiles>().OpenAsync(id, offset, length, default);

@@ -18,7 +18,15 @@ public sealed class S3ConnectionTests
     public void The_bucket_is_named_in_the_path_or_in_the_host_name(bool pathStyle, string url)
     {
         using var store = new S3FileStore(
-            new() { Bucket = "chat", Url = "https://s3.example.com", AccessKey = "a", Secret = "b", PathStyle = pathStyle });
+            new()
+            {
+                Bucket = "chat",
+                Url = "https://s3.example.com",
+                AccessKey = "a",
+                Secret = "b",
+                PathStyle = pathStyle,
+            }
+        );
 
         Assert.Equal(url, store.UrlOf("key").TrimEnd('/'));
     }
@@ -27,15 +35,23 @@ public sealed class S3ConnectionTests
     public async Task An_untrusted_certificate_is_named_with_the_next_step()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var made = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        using var made = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UtcNow.AddDays(-1),
+            DateTimeOffset.UtcNow.AddDays(1)
+        );
         using var certificate = X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pfx), null); // Windows needs a stored key.
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
         _ = ServeAsync(server, certificate);
         using var database = new TestStore();
         using var contents = new FileContents(database.Address);
-        var s3 = new S3Options { Bucket = "chat", Url = $"https://{server.LocalEndpoint}", AccessKey = "a", Secret = "b" };
+        var s3 = new S3Options
+        {
+            Bucket = "chat",
+            Url = $"https://{server.LocalEndpoint}",
+            AccessKey = "a",
+            Secret = "b",
+        };
         contents.Stores.Configure(new() { S3 = s3 }, new S3Support(options => new S3FileStore(options)), []);
 
         var failure = await Assert.ThrowsAsync<HostException>(contents.Stores.Others.Single().BeginMarkingAsync);

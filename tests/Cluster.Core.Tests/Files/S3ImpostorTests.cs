@@ -17,7 +17,15 @@ public sealed class S3ImpostorTests : IDisposable
         _server.Prefixes.Add(url);
         _server.Start();
         _ = ServeAsync();
-        _store = new(new() { Bucket = "chat", Url = url, AccessKey = "a", Secret = "b" });
+        _store = new(
+            new()
+            {
+                Bucket = "chat",
+                Url = url,
+                AccessKey = "a",
+                Secret = "b",
+            }
+        );
     }
 
     [Theory]
@@ -33,14 +41,16 @@ public sealed class S3ImpostorTests : IDisposable
         _takesParts = call == "complete parts";
         var bytes = call == "write" ? 5 : 9 << 20;
 
-        var failure = await Assert.ThrowsAsync<IOException>(() => call switch
-        {
-            "read" => _store.OpenAsync("key", 0, 1, default),
-            "read marker" => _store.OpenAsync("marker-1", 0, 1, default),
-            "delete" => _store.DeleteAsync("key", default),
-            "list" => _store.KeysAsync(default).ToListAsync().AsTask(),
-            _ => _store.WriteAsync("key", new MemoryStream(new byte[bytes]), bytes, default),
-        });
+        var failure = await Assert.ThrowsAsync<IOException>(() =>
+            call switch
+            {
+                "read" => _store.OpenAsync("key", 0, 1, default),
+                "read marker" => _store.OpenAsync("marker-1", 0, 1, default),
+                "delete" => _store.DeleteAsync("key", default),
+                "list" => _store.KeysAsync(default).ToListAsync().AsTask(),
+                _ => _store.WriteAsync("key", new MemoryStream(new byte[bytes]), bytes, default),
+            }
+        );
 
         Assert.Contains("proxy", failure.Message, StringComparison.Ordinal);
     }
@@ -58,10 +68,12 @@ public sealed class S3ImpostorTests : IDisposable
         {
             var context = await _server.GetContextAsync();
             await context.Request.InputStream.CopyToAsync(Stream.Null);
-            var body = _takesParts && context.Request.Url!.Query.StartsWith("?uploads", StringComparison.Ordinal)
-                ? "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>"
-                : "<html><body>Blocked</body></html>";
-            if (_takesParts && context.Request.HttpMethod == "PUT") context.Response.Headers["ETag"] = "\"part-1\"";
+            var body =
+                _takesParts && context.Request.Url!.Query.StartsWith("?uploads", StringComparison.Ordinal)
+                    ? "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>"
+                    : "<html><body>Blocked</body></html>";
+            if (_takesParts && context.Request.HttpMethod == "PUT")
+                context.Response.Headers["ETag"] = "\"part-1\"";
             if (context.Request.Url!.AbsolutePath.EndsWith("marker-1", StringComparison.Ordinal))
                 (context.Response.StatusCode, context.Response.ContentType) = (206, "text/html; charset=utf-8");
             context.Response.Close(Encoding.UTF8.GetBytes(body), willBlock: true);

@@ -9,7 +9,8 @@ namespace ActorCluster.Tests.Files;
 /// <summary>SeaweedFS beside PostgreSQL.</summary>
 [Trait(Needs.Name, Needs.Program)]
 public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper output)
-    : FileStoreTests(output), IClassFixture<S3StoreTests.Servers>
+    : FileStoreTests(output),
+        IClassFixture<S3StoreTests.Servers>
 {
     private readonly string _prefix = $"our files/{Guid.NewGuid():N}";
 
@@ -20,13 +21,19 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
     [Theory]
     [InlineData("secret", "403 SignatureDoesNotMatch")]
     [InlineData("address", "refused")]
-    public async Task A_bucket_that_cannot_be_used_is_a_warning_with_its_cause_and_the_chat_goes_on(string wrong, string cause)
+    public async Task A_bucket_that_cannot_be_used_is_a_warning_with_its_cause_and_the_chat_goes_on(
+        string wrong,
+        string cause
+    )
     {
         var site = await NewSite(change: options =>
-        {
-            if (wrong == "secret") options.S3.Secret = "another";
-            else options.S3.Url = $"http://127.0.0.1:{TestPorts.Next()}";
-        }).StartAsync();
+            {
+                if (wrong == "secret")
+                    options.S3.Secret = "another";
+                else
+                    options.S3.Url = $"http://127.0.0.1:{TestPorts.Next()}";
+            })
+            .StartAsync();
 
         var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.SendAsync(5));
 
@@ -34,7 +41,9 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         Assert.Equal(RoomRefusal.None, (await site.Rooms.SayAsync("lobby", "ann", "No file, then")).Refusal);
         await TestCluster.UntilAsync(
             "the node warns",
-            () => site.Node.Status.Findings, found => found.Any(finding => !finding.IsFault && finding.Text == failure.Message));
+            () => site.Node.Status.Findings,
+            found => found.Any(finding => !finding.IsFault && finding.Text == failure.Message)
+        );
     }
 
     [Fact]
@@ -47,7 +56,12 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         try
         {
             // The server learns the bucket's size from a periodic report.
-            await TestCluster.UntilAsync("the bucket is full", () => TakesMoreAsync(megabytes: 1), takes => !takes, limit);
+            await TestCluster.UntilAsync(
+                "the bucket is full",
+                () => TakesMoreAsync(megabytes: 1),
+                takes => !takes,
+                limit
+            );
             foreach (var bytes in (int[])[Bytes, 9_000_000])
             {
                 var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.SendAsync(bytes));
@@ -59,7 +73,12 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
         }
         finally
         {
-            await TestCluster.UntilAsync("the bucket has room", () => TakesMoreAsync(megabytes: 100_000), takes => takes, limit);
+            await TestCluster.UntilAsync(
+                "the bucket has room",
+                () => TakesMoreAsync(megabytes: 100_000),
+                takes => takes,
+                limit
+            );
         }
 
         await site.ExpectAsync((await site.SendAsync(7)).Id, 7);
@@ -72,7 +91,9 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
     {
         var site = await NewSite(store: "database").StartAsync();
         var file = await site.SendAsync(400_000);
-        await site.AskAsync($"ALTER DATABASE {await site.AskAsync("SELECT current_database()")} SET bytea_output = escape");
+        await site.AskAsync(
+            $"ALTER DATABASE {await site.AskAsync("SELECT current_database()")} SET bytea_output = escape"
+        );
         var backup = await site.BackUpAsync();
         await site.AskAsync($"DELETE FROM {site.Address.Table("ac_file_part")}");
 
@@ -96,11 +117,19 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
     protected override async Task<List<string>> ObjectsAsync()
     {
         var client = servers.S3.Client;
-        var whole = await client.ListObjectsV2Async(new ListObjectsV2Request { BucketName = SeaweedServer.Bucket, Prefix = _prefix });
+        var whole = await client.ListObjectsV2Async(
+            new ListObjectsV2Request { BucketName = SeaweedServer.Bucket, Prefix = _prefix }
+        );
         var begun = await client.ListMultipartUploadsAsync(SeaweedServer.Bucket);
         IEnumerable<string> keys =
-            [.. whole.S3Objects?.Select(one => one.Key) ?? [], .. begun.MultipartUploads?.Select(one => one.Key) ?? []];
-        return [.. keys.Where(key => key.Contains(_prefix, StringComparison.Ordinal) && key.Split('/')[^1].Length == 32)];
+        [
+            .. whole.S3Objects?.Select(one => one.Key) ?? [],
+            .. begun.MultipartUploads?.Select(one => one.Key) ?? [],
+        ];
+        return
+        [
+            .. keys.Where(key => key.Contains(_prefix, StringComparison.Ordinal) && key.Split('/')[^1].Length == 32),
+        ];
     }
 
     protected override void Elsewhere(FileStoreOptions options) => options.S3.Prefix = Guid.NewGuid().ToString("N");
@@ -117,7 +146,12 @@ public sealed class S3StoreTests(S3StoreTests.Servers servers, ITestOutputHelper
     private async Task<bool> TakesMoreAsync(int megabytes)
     {
         await servers.S3.SetQuotaAsync(megabytes);
-        var probe = new PutObjectRequest { BucketName = SeaweedServer.Bucket, Key = "probe", ContentBody = "probe" };
+        var probe = new PutObjectRequest
+        {
+            BucketName = SeaweedServer.Bucket,
+            Key = "probe",
+            ContentBody = "probe",
+        };
         return await Record.ExceptionAsync(() => servers.S3.Client.PutObjectAsync(probe)) is null;
     }
 

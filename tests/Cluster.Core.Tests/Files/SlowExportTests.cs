@@ -20,7 +20,8 @@ public sealed class SlowExportTests(ITestOutputHelper output) : FolderSites(outp
             WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 45000)
             INSERT INTO ac_journal(created, deleted, persistence_id, sequence_number, message, manifest)
             SELECT 1, 0, 'other', i, x'00', '' FROM n
-            """);
+            """
+        );
         using var export = new SlowStream();
 
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
@@ -39,12 +40,24 @@ public sealed class SlowExportTests(ITestOutputHelper output) : FolderSites(outp
         await File.WriteAllTextAsync(secret, "the secret of the cluster");
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
-        var tool = ToolTests.RunAsync(
-            ["user", "export", "ann", $"{folder}/ann.zip", "--url", $"{proxy.LocalEndpoint}", "--secret-file", secret, "--cluster", "c"]);
+        var tool = ToolTests.RunAsync([
+            "user",
+            "export",
+            "ann",
+            $"{folder}/ann.zip",
+            "--url",
+            $"{proxy.LocalEndpoint}",
+            "--secret-file",
+            secret,
+            "--cluster",
+            "c",
+        ]);
 
         using var call = await proxy.AcceptSocketAsync();
         await call.ReceiveAsync(new byte[4_096]);
-        await call.SendAsync("HTTP/1.1 200 OK\r\nContent-Type: application/zip\r\nContent-Length: 9\r\n\r\nPK"u8.ToArray());
+        await call.SendAsync(
+            "HTTP/1.1 200 OK\r\nContent-Type: application/zip\r\nContent-Length: 9\r\n\r\nPK"u8.ToArray()
+        );
         call.Shutdown(SocketShutdown.Send);
 
         var (code, said) = await tool;

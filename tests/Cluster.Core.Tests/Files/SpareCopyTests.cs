@@ -16,8 +16,10 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     public async Task An_export_and_a_backup_take_the_copy_from_before_a_move(bool isLost, int bytes)
     {
         var (site, id) = await MovedToFolderAsync(bytes);
-        if (isLost) File.Delete(OnlyObject);
-        else await File.WriteAllBytesAsync(OnlyObject, new byte[bytes]);
+        if (isLost)
+            File.Delete(OnlyObject);
+        else
+            await File.WriteAllBytesAsync(OnlyObject, new byte[bytes]);
         using var export = new MemoryStream();
 
         await site.Node.Get<IUserData>().ExportAsync("ann", export);
@@ -25,7 +27,10 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         using var exported = new MemoryStream();
         using (var zip = new ZipArchive(export))
-            await zip.Entries.Single(entry => entry.FullName.Contains(id, StringComparison.Ordinal)).Open().CopyToAsync(exported);
+            await zip
+                .Entries.Single(entry => entry.FullName.Contains(id, StringComparison.Ordinal))
+                .Open()
+                .CopyToAsync(exported);
         Assert.Equal(FileSite.Content(bytes), exported.ToArray());
         var copy = Path.Combine(Directory.GetDirectories(site.Backups).Single(), "files", id);
         Assert.Equal(FileSite.Content(bytes), await File.ReadAllBytesAsync(copy));
@@ -70,7 +75,12 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.ExpectToolAsync(["backup", site.Backups], 1);
         var restored = NewSite();
 
-        await restored.ExpectToolAsync(["restore", Directory.GetDirectories(site.Backups)[0], "--adopt"], 1, "Nodes can start", "No node");
+        await restored.ExpectToolAsync(
+            ["restore", Directory.GetDirectories(site.Backups)[0], "--adopt"],
+            1,
+            "Nodes can start",
+            "No node"
+        );
 
         await restored.StartAsync();
         await restored.MarkedAsync();
@@ -90,7 +100,13 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.BackUpAsync();
         await site.AskAsync("DELETE FROM ac_file_part");
         Directory.Move(Share, $"{Share} away");
-        await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 0 files", inDatabase.Id, "'folder'");
+        await site.ExpectToolAsync(
+            ["files", "put-back", site.Backups],
+            1,
+            "put back: 0 files",
+            inDatabase.Id,
+            "'folder'"
+        );
         options.Store = "database";
 
         await site.ExpectToolAsync(["files", "put-back", site.Backups], 1, "put back: 1 files", "'folder'");
@@ -167,12 +183,21 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.SendAsync(7); // The node marks the store again.
 
-        if (isGivenUp) await site.RunAsync("files", "give-up", file.Id, "--yes");
+        if (isGivenUp)
+            await site.RunAsync("files", "give-up", file.Id, "--yes");
 
-        await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={longer}"], 1, $"--take {file.Id}={key}");
+        await site.ExpectToolAsync(
+            ["files", "put-back", "--take", $"{file.Id}={longer}"],
+            1,
+            $"--take {file.Id}={key}"
+        );
         await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Refused, file.Id);
         await site.ExpectToolAsync(["files", "put-back", "--take", "typo"], ExitCodes.Refused, "ID=KEY");
-        await site.ExpectToolAsync(["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"], 0, "put back: 1 files");
+        await site.ExpectToolAsync(
+            ["files", "put-back", "--take", $" {file.Id.ToUpperInvariant()} = {key}"],
+            0,
+            "put back: 1 files"
+        );
         await site.ExpectAsync(file.Id, 5);
         await site.ExpectToolAsync(["files", "put-back", "--take", $"{file.Id}={key}"], 1, "is not lost");
     }
@@ -253,7 +278,8 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         Exception? TakeSnapshot(FaultPoint point)
         {
-            if (point.Action != FaultPoints.Sql || !point.Subject.StartsWith("after", StringComparison.Ordinal)) return null;
+            if (point.Action != FaultPoints.Sql || !point.Subject.StartsWith("after", StringComparison.Ordinal))
+                return null;
             snapshots.Add(NewSite());
             site.AskAsync($"VACUUM INTO '{snapshots[^1].Database}'").GetAwaiter().GetResult();
             return null;
@@ -267,7 +293,8 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     {
         var (site, id) = await MovedToFolderAsync();
         await site.AskAsync("UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part");
-        if (!hasHash) await site.AskAsync("DELETE FROM ac_file_hash");
+        if (!hasHash)
+            await site.AskAsync("DELETE FROM ac_file_hash");
 
         await site.TidyLaterAsync();
 
@@ -282,7 +309,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     public async Task A_copy_that_is_really_unfinished_is_not_put_back_and_goes_with_its_file()
     {
         var (site, id) = await MovedToFolderAsync();
-        await site.AskAsync("UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part; DELETE FROM ac_file_hash");
+        await site.AskAsync(
+            "UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part; DELETE FROM ac_file_hash"
+        );
         await File.WriteAllBytesAsync(OnlyObject, FileSite.Content(5)[..4]);
 
         await site.ExpectToolAsync(["files", "put-back"], 1, "put back: 0 files");
@@ -326,7 +355,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         Exception? Revive(FaultPoint point)
         {
             if (point.Subject.Contains("f.id = @id", StringComparison.Ordinal))
-                site.AskAsync("UPDATE ac_file_object SET state = 'current'; DELETE FROM ac_file_part").GetAwaiter().GetResult();
+                site.AskAsync("UPDATE ac_file_object SET state = 'current'; DELETE FROM ac_file_part")
+                    .GetAwaiter()
+                    .GetResult();
             return null;
         }
     }

@@ -47,13 +47,18 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
         var site = await NewSite("database").StartAsync();
         var backup = await site.BackUpAsync();
         var restored = NewSite("database");
-        var link = $"sqlite:{File.CreateSymbolicLink(Path.Combine(site.Folder, "link.db"), restored.Database).FullName}";
+        var link =
+            $"sqlite:{File.CreateSymbolicLink(Path.Combine(site.Folder, "link.db"), restored.Database).FullName}";
 
         var (code, said) = await ToolTests.RunAsync("restore", backup, "--store", link);
 
         Assert.True(code == 0 && File.Exists(restored.Database), said);
         await using var moving = await FileToolLock.TakeAsync(restored.Address);
-        Assert.Contains("Another move", (await ToolTests.RunAsync("files", "put-back", "--store", link)).Said, StringComparison.Ordinal);
+        Assert.Contains(
+            "Another move",
+            (await ToolTests.RunAsync("files", "put-back", "--store", link)).Said,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -78,7 +83,8 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
 
         Exception? LetOtherRun(FaultPoint point)
         {
-            if (point.Action != "create" || other.IsCompleted) return null;
+            if (point.Action != "create" || other.IsCompleted)
+                return null;
             begin.Release();
             other.GetAwaiter().GetResult();
             return null;

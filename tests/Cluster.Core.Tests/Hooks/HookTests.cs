@@ -24,9 +24,21 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         {
             Settings = (name, options) =>
             {
-                options.Hooks = new() { NodeStart = Note("starts"), NodeStop = Note("stops"), ControllerStart = Note("leads"), ControllerStop = Note("yields", after: "0.5") };
+                options.Hooks = new()
+                {
+                    NodeStart = Note("starts"),
+                    NodeStop = Note("stops"),
+                    ControllerStart = Note("leads"),
+                    ControllerStop = Note("yields", after: "0.5"),
+                };
                 foreach (var deed in new[] { CheckerDeed.Drain, CheckerDeed.Leave })
-                    options.Checkers[$"{deed}"] = new() { Run = ["/usr/bin/test", "!", "-e", $"{_folder}/{name}-{deed}"], Every = TimeSpan.FromSeconds(0.2), Times = 2, Does = deed };
+                    options.Checkers[$"{deed}"] = new()
+                    {
+                        Run = ["/usr/bin/test", "!", "-e", $"{_folder}/{name}-{deed}"],
+                        Every = TimeSpan.FromSeconds(0.2),
+                        Times = 2,
+                        Does = deed,
+                    };
             },
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
@@ -36,8 +48,16 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         File.WriteAllText($"{_folder}/ann-Drain", "");
         await bob.ShowsAsync("nodes", "name drains", "ann by a checker");
         await bob.ShowsAsync("events", "text", "The checker Drain on ann fails: test has ended with 1");
-        await TestNet.UntilAsync("bob leads", () => Noted, noted => noted.EndsWith("bob starts, ann yields1, bob leads2", StringComparison.Ordinal));
-        Assert.StartsWith("A checker drains ann", (await bob.TryAsync("undrain", "node=ann")).Reason, StringComparison.Ordinal);
+        await TestNet.UntilAsync(
+            "bob leads",
+            () => Noted,
+            noted => noted.EndsWith("bob starts, ann yields1, bob leads2", StringComparison.Ordinal)
+        );
+        Assert.StartsWith(
+            "A checker drains ann",
+            (await bob.TryAsync("undrain", "node=ann")).Reason,
+            StringComparison.Ordinal
+        );
         File.Delete($"{_folder}/ann-Drain");
         await TestNet.UntilAsync("ann takes her share", () => !ann.Get<IGatewayNode>().IsDraining);
 
@@ -63,7 +83,13 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
             {
                 options.Hooks.ControllerStart = [name == "ann" ? "/bin/false" : "/bin/true"];
                 options.Failover.Enabled = false;
-                if (name == "bob") options.Checkers["c"] = new() { Run = ["/bin/false"], Every = TimeSpan.FromHours(1), Does = CheckerDeed.Drain };
+                if (name == "bob")
+                    options.Checkers["c"] = new()
+                    {
+                        Run = ["/bin/false"],
+                        Every = TimeSpan.FromHours(1),
+                        Does = CheckerDeed.Drain,
+                    };
             },
         };
         var nodes = await net.StartInOrderAsync("ann", "bob");
@@ -71,8 +97,11 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         await nodes[1].ShowsAsync("controllers", "node", "bob");
         await nodes[1].ShowsAsync("events", "text", "Cluster:Hooks:ControllerStart fails on ann");
         await nodes[0].CrashAsync();
-        await TestNet.UntilAsync("bob takes his share",
-            () => nodes[1].Status.Members.Single(m => m.Name == "bob").EmptyBy, found => found is null);
+        await TestNet.UntilAsync(
+            "bob takes his share",
+            () => nodes[1].Status.Members.Single(m => m.Name == "bob").EmptyBy,
+            found => found is null
+        );
     }
 
     [Fact]
@@ -81,15 +110,20 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     {
         await using var net = new TestNet(output)
         {
-            Settings = (name, options) => options.Hooks = new()
-            {
-                ControllerStart = Note("leads"),
-                ControllerStop = Note("yields", after: name == "ann" ? "17" : "0"), // Longer than other work is waited for, and a term lasts.
-                Timeout = TimeSpan.FromMinutes(1),
-            },
+            Settings = (name, options) =>
+                options.Hooks = new()
+                {
+                    ControllerStart = Note("leads"),
+                    ControllerStop = Note("yields", after: name == "ann" ? "17" : "0"), // Longer than other work is waited for, and a term lasts.
+                    Timeout = TimeSpan.FromMinutes(1),
+                },
         };
         Assert.Equal(0, await (await net.StartInOrderAsync("ann", "bob"))[0].StopAsync());
-        await TestNet.UntilAsync("one after the other", () => Noted, noted => noted == "ann leads1, ann yields1, bob leads2");
+        await TestNet.UntilAsync(
+            "one after the other",
+            () => Noted,
+            noted => noted == "ann leads1, ann yields1, bob leads2"
+        );
     }
 
     [Fact]
@@ -98,7 +132,13 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
     {
         await using var net = new TestNet(output)
         {
-            Settings = (_, options) => options.Hooks = new() { NodeStart = Note("starts", after: "60"), NodeStop = Note("stops"), Timeout = TimeSpan.FromSeconds(2) },
+            Settings = (_, options) =>
+                options.Hooks = new()
+                {
+                    NodeStart = Note("starts", after: "60"),
+                    NodeStop = Note("stops"),
+                    Timeout = TimeSpan.FromSeconds(2),
+                },
         };
         Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended);
         await net.NotedAsync("Cluster:Hooks:NodeStart has failed: sh did not end within");
@@ -123,7 +163,11 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         Assert.Null(await LookAsync(new() { Process = self.ProcessName }));
         Assert.Equal("no process nobody-has runs", await LookAsync(new() { Process = "nobody-has" }));
         Assert.Null(await LookAsync(new() { Disk = _folder, FreeMegabytes = 1 }));
-        Assert.EndsWith("MB free", await LookAsync(new() { Disk = _folder, FreeMegabytes = long.MaxValue }), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "MB free",
+            await LookAsync(new() { Disk = _folder, FreeMegabytes = long.MaxValue }),
+            StringComparison.Ordinal
+        );
         Assert.Contains("unable to open", await LookAsync(new() { Store = true }), StringComparison.Ordinal);
 
         Task<string?> LookAsync(CheckerOptions options) => NewChecker(options).LookAsync(default);
@@ -138,7 +182,14 @@ public sealed class HookTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(changes, string.Concat(looks.Select(look => checker.Saw(look == 'x' ? "bad" : null) ? '!' : ' ')));
     }
 
-    private Checker NewChecker(CheckerOptions options) => new("c", options, new Script("ann", TimeSpan.FromSeconds(10)), new(false, $"Data Source={_folder}/gone/store.db", ""));
+    private Checker NewChecker(CheckerOptions options) =>
+        new(
+            "c",
+            options,
+            new Script("ann", TimeSpan.FromSeconds(10)),
+            new(false, $"Data Source={_folder}/gone/store.db", "")
+        );
 
-    private string[] Note(string what, string after = "0") => ["/bin/sh", "-c", $"sleep {after}; echo \"$ACTORCLUSTER_NODE $0$ACTORCLUSTER_TERM\" >> {_folder}/notes", what];
+    private string[] Note(string what, string after = "0") =>
+        ["/bin/sh", "-c", $"sleep {after}; echo \"$ACTORCLUSTER_NODE $0$ACTORCLUSTER_TERM\" >> {_folder}/notes", what];
 }

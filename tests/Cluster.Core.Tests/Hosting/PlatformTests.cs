@@ -16,7 +16,11 @@ public sealed class PlatformTests(ITestOutputHelper output)
     [InlineData(" Host=db;Database=chat", "", "|Host=db;Database=chat")]
     [InlineData("postgres://chat@db/chat", "", "|postgres://chat@db/chat")]
     [InlineData("Host=db;Database=chat", "own.db", "own.db|")]
-    public void A_replica_has_a_name_of_its_own_and_the_connection_string(string connection, string sqlite, string store)
+    public void A_replica_has_a_name_of_its_own_and_the_connection_string(
+        string connection,
+        string sqlite,
+        string store
+    )
     {
         var options = OptionsOf($"ConnectionStrings:actorcluster={connection}", $"Cluster:Store:Sqlite={sqlite}");
 
@@ -27,10 +31,12 @@ public sealed class PlatformTests(ITestOutputHelper output)
     [Theory]
     [InlineData("Cluster:Node:Zone=a", "Set ConnectionStrings:actorcluster")]
     [InlineData("Cluster:Node:Bind=8091 Cluster:Store:Sqlite=a.db", "Cluster:Node:Bind is '8091'")]
-    public void A_mistake_is_named(string setting, string message) => Assert.Contains(
-        message,
-        Assert.Throws<ClusterStartException>(() => OptionsOf(setting.Split(' '))).Message,
-        StringComparison.Ordinal);
+    public void A_mistake_is_named(string setting, string message) =>
+        Assert.Contains(
+            message,
+            Assert.Throws<ClusterStartException>(() => OptionsOf(setting.Split(' '))).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public async Task A_node_is_reached_through_a_mapped_port_and_is_unhealthy_without_its_database()
@@ -47,14 +53,24 @@ public sealed class PlatformTests(ITestOutputHelper output)
         await TestCluster.ServeAsync(mapped, net.Start("other"));
         var health = mapped.Get<HealthCheckService>();
 
-        await TestCluster.UntilAsync("it is healthy", () => health.CheckHealthAsync(), report => report.Status == HealthStatus.Healthy);
+        await TestCluster.UntilAsync(
+            "it is healthy",
+            () => health.CheckHealthAsync(),
+            report => report.Status == HealthStatus.Healthy
+        );
         mapped.CutStore();
-        await TestCluster.UntilAsync("it is not", () => health.CheckHealthAsync(), report => report.Status == HealthStatus.Unhealthy);
+        await TestCluster.UntilAsync(
+            "it is not",
+            () => health.CheckHealthAsync(),
+            report => report.Status == HealthStatus.Unhealthy
+        );
     }
 
     private static ClusterOptions OptionsOf(params string[] settings)
     {
-        var configuration = new ConfigurationBuilder().AddCommandLine([.. settings, "Cluster:Secret=only for tests"]).Build();
+        var configuration = new ConfigurationBuilder()
+            .AddCommandLine([.. settings, "Cluster:Secret=only for tests"])
+            .Build();
         var akka = new AkkaConfigurationBuilder(new ServiceCollection(), "chat").WithClusterReplica(configuration);
         return ClusterNode.Of(akka).Get<OptionsFeature>().Options;
     }

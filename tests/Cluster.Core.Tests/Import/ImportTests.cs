@@ -12,7 +12,8 @@ namespace ActorCluster.Tests.Import;
 
 public sealed class ImportTests
 {
-    private const string Cam = "cam.ini", Balance = "loadbalance.xml";
+    private const string Cam = "cam.ini",
+        Balance = "loadbalance.xml";
 
     [Fact]
     public async Task The_tool_says_what_each_key_of_CAMServer_becomes()
@@ -20,11 +21,24 @@ public sealed class ImportTests
         var told = await ToolTests.JsonAsync("import", PathOf(Cam), "--node", "CAMSERVER2.example.com");
         Assert.Equal(
             [
-                "Backup:Folder=/srv/cam", "Descriptions:camserver1=東京 1号機", "Descriptions:camserver2=大阪 予備 表", "Failover:Mode=PreferFirst", "Failover:Prefer=camserver2,camserver1",
-                "Hosts=camserver1,camserver2", "Jobs:EnableLoadbalance=false", "Node:Clients=http://camserver2:8080", "Node:DisableLan=true", "Node:Link=camserver2:0", "Node:Name=camserver2",
+                "Backup:Folder=/srv/cam",
+                "Descriptions:camserver1=東京 1号機",
+                "Descriptions:camserver2=大阪 予備 表",
+                "Failover:Mode=PreferFirst",
+                "Failover:Prefer=camserver2,camserver1",
+                "Hosts=camserver1,camserver2",
+                "Jobs:EnableLoadbalance=false",
+                "Node:Clients=http://camserver2:8080",
+                "Node:DisableLan=true",
+                "Node:Link=camserver2:0",
+                "Node:Name=camserver2",
             ],
-            told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}"));
-        Assert.Equal(["cam.dbPassword", "(not shown)", "", "none of CAMServer's keys for a cluster"], told["keys"]![5]!.AsObject().Select(field => $"{field.Value}"));
+            told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}")
+        );
+        Assert.Equal(
+            ["cam.dbPassword", "(not shown)", "", "none of CAMServer's keys for a cluster"],
+            told["keys"]![5]!.AsObject().Select(field => $"{field.Value}")
+        );
     }
 
     [Fact]
@@ -33,12 +47,28 @@ public sealed class ImportTests
         var told = await ToolTests.JsonAsync("import", PathOf("factory.xml"), PathOf(Balance));
         Assert.Equal(
             [
-                "Downing:Heartbeat=00:00:00.5000000", "Downing:HeartbeatPause=00:00:02", "Downing:SilentAfter=00:00:08", "Downing:StableAfter=00:00:03", "Downing:Strategy=keep-referee",
-                "Downing:Strict=true", "Downing:Witnesses=http://127.0.0.1:1/", "Failover:AtShutdown=false", "Failover:Enabled=true", "Failover:Prefer=NC,WN1", "Hosts=WN1,NC",
-                "Jobs:ControllerRequestSize=10", "Jobs:ControllerThreshold=5000", "Jobs:EnableLoadbalance=true", "Node:Link=lob1:2320", "Node:Mode=Controller", "Node:Name=NC",
-                "Notify:Mail:Events=out,lost,link,failover,store,checker,schedule", "Notify:Mail:To=ops@example.com",
+                "Downing:Heartbeat=00:00:00.5000000",
+                "Downing:HeartbeatPause=00:00:02",
+                "Downing:SilentAfter=00:00:08",
+                "Downing:StableAfter=00:00:03",
+                "Downing:Strategy=keep-referee",
+                "Downing:Strict=true",
+                "Downing:Witnesses=http://127.0.0.1:1/",
+                "Failover:AtShutdown=false",
+                "Failover:Enabled=true",
+                "Failover:Prefer=NC,WN1",
+                "Hosts=WN1,NC",
+                "Jobs:ControllerRequestSize=10",
+                "Jobs:ControllerThreshold=5000",
+                "Jobs:EnableLoadbalance=true",
+                "Node:Link=lob1:2320",
+                "Node:Mode=Controller",
+                "Node:Name=NC",
+                "Notify:Mail:Events=out,lost,link,failover,store,checker,schedule",
+                "Notify:Mail:To=ops@example.com",
             ],
-            told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}"));
+            told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}")
+        );
         Assert.Equal(16, told["keys"]!.AsArray().Count);
         Assert.Contains("times never go below ours", $"{told["keys"]![0]!["why"]}", StringComparison.Ordinal);
     }
@@ -56,11 +86,17 @@ public sealed class ImportTests
     public void A_file_reads_the_same_however_it_was_saved(string words, int page)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(page) ?? Encoding.GetEncoding(page);
-        foreach (var mark in new[] { [], encoding.GetPreamble() }) Assert.Equal($"desc={words}\n", ForeignFile.Decode([.. mark, .. encoding.GetBytes($"desc={words}\r\n")]));
+        foreach (var mark in new[] { [], encoding.GetPreamble() })
+            Assert.Equal($"desc={words}\n", ForeignFile.Decode([.. mark, .. encoding.GetBytes($"desc={words}\r\n")]));
     }
 
     [Theory]
-    [InlineData(Cam, "cam.clusterHosts=camserver1:8080;camserver2:8080", "[x]\n CAM.ClusterHosts = CamServer1\\:8080 ; \\\n camserver2:8080; # both", "Hosts=camserver1,camserver2")]
+    [InlineData(
+        Cam,
+        "cam.clusterHosts=camserver1:8080;camserver2:8080",
+        "[x]\n CAM.ClusterHosts = CamServer1\\:8080 ; \\\n camserver2:8080; # both",
+        "Hosts=camserver1,camserver2"
+    )]
     [InlineData(Cam, "東京 1号機", "\\u6771\\u4eac #1", "Descriptions:camserver1=東京 #1")]
     [InlineData(Cam, "東京 1号機", "Server # 1", "Descriptions:camserver1=Server # 1")]
     [InlineData(Cam, "DatePath=/srv/cam", @"DataPath=\\nas\users\", @"Backup:Folder=\\nas\users\")]
@@ -68,7 +104,12 @@ public sealed class ImportTests
     [InlineData(Cam, "=true", "＝ＦＡＬＳＥ", "Node:DisableLan=false")]
     [InlineData(Cam, "/srv/cam", "/srv/cam ; NAS", "Backup:Folder=/srv/cam")]
     [InlineData(Cam, "/srv/cam", "\"/srv/a #2\" #2024", "Backup:Folder=/srv/a #2")]
-    [InlineData(Balance, "<Arg>WN1</Arg><Arg>lob2</Arg>", "<Set name='hostName'>h</Set><Set name='name'>WN0</Set></Call><Call name='other'>", "Hosts=WN0,NC")]
+    [InlineData(
+        Balance,
+        "<Arg>WN1</Arg><Arg>lob2</Arg>",
+        "<Set name='hostName'>h</Set><Set name='name'>WN0</Set></Call><Call name='other'>",
+        "Hosts=WN0,NC"
+    )]
     [InlineData(Balance, "<Arg>300</Arg>", "<arg> 2000 </arg>", "Downing:SilentAfter=00:00:12")]
     [InlineData(Balance, "http://127.0.0.1:1/<", "<", "Downing:Strategy=lease-majority")]
     [InlineData(Balance, "<?xml", "\n <?xml", "Hosts=WN1,NC")]
@@ -77,7 +118,12 @@ public sealed class ImportTests
 
     [Theory]
     [InlineData(Cam, "Network=true", "Network true", "line 6, column 23: key=value is expected")]
-    [InlineData(Cam, "Host=camserver2", "Host=camserver9", "line 5, column 1: cam.enabledSingleProcessingHost is 'camserver9', which is none of")]
+    [InlineData(
+        Cam,
+        "Host=camserver2",
+        "Host=camserver9",
+        "line 5, column 1: cam.enabledSingleProcessingHost is 'camserver9', which is none of"
+    )]
     [InlineData(Cam, "1:8080", "1:80800", "line 2, column 1: cam.clusterHosts has 'camserver1:80800'")]
     [InlineData(Cam, "2:8080", "2:8080 ; production", "line 2, column 1: cam.clusterHosts ends with 'production'")]
     [InlineData(Balance, "SLAVE", "master", "line 12, column 4: addNode makes NC MASTER, and WN1 is already")]
@@ -85,7 +131,11 @@ public sealed class ImportTests
     [InlineData(Balance, "10</Set>", "&ten;</Set>", "line 6, column 38: Reference to undeclared entity")]
     [InlineData(Balance, "5000", "5 s", "line 7, column 4: controllerThreshold has '5 s'")]
     public void What_is_wrong_is_refused_with_line_and_column(string file, string clean, string typed, string why) =>
-        Assert.StartsWith($"{file}, {why}", Assert.Throws<ClusterStartException>(() => Changed(file, clean, typed)).Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"{file}, {why}",
+            Assert.Throws<ClusterStartException>(() => Changed(file, clean, typed)).Message,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(Cam)]
@@ -105,22 +155,39 @@ public sealed class ImportTests
 
     [Fact]
     public void A_comment_from_another_editor_garbles_nothing() =>
-        Assert.EndsWith("東京", ForeignFile.Decode([.. Encoding.Latin1.GetBytes(" ; Köln\n"), .. "desc=東京"u8]), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "東京",
+            ForeignFile.Decode([.. Encoding.Latin1.GetBytes(" ; Köln\n"), .. "desc=東京"u8]),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_start_says_what_is_missing_and_the_section_comes_before_the_file()
     {
-        Assert.Contains("'cam9', is none of the imported hosts: camserver1, camserver2", Refusal("Node:Name=cam9"), StringComparison.Ordinal);
-        Assert.StartsWith("Cluster:Store:Postgres is missing", Refusal("Node:Name=camserver1", "Store:Sqlite=x.db"), StringComparison.Ordinal);
+        Assert.Contains(
+            "'cam9', is none of the imported hosts: camserver1, camserver2",
+            Refusal("Node:Name=cam9"),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "Cluster:Store:Postgres is missing",
+            Refusal("Node:Name=camserver1", "Store:Sqlite=x.db"),
+            StringComparison.Ordinal
+        );
         var options = Options("Node:Name=CamServer1", "Store:Postgres=Host=localhost", "Backup:Folder=/backups");
-        Assert.Equal(("camserver1", "http://camserver1:8080", "/backups"), (options.Node.Name, options.Node.Clients, options.Backup.Folder));
+        Assert.Equal(
+            ("camserver1", "http://camserver1:8080", "/backups"),
+            (options.Node.Name, options.Node.Clients, options.Backup.Folder)
+        );
     }
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
-    public void A_file_without_an_end_is_refused() => Assert.Contains("more than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
+    public void A_file_without_an_end_is_refused() =>
+        Assert.Contains("more than 1 MB", Refusal("Import:FactoryXml=/dev/zero"), StringComparison.Ordinal);
 
-    private static string Refusal(params string[] settings) => Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
+    private static string Refusal(params string[] settings) =>
+        Assert.Throws<ClusterStartException>(() => Options(settings)).Message;
 
     [Theory]
     [InlineData("genève", "gen_ve")]
@@ -135,14 +202,20 @@ public sealed class ImportTests
 
     [Fact]
     public void A_listed_standby_without_LAN_carries_video_within_its_network() =>
-        Assert.True(Options("Node:Name=camserver2", "Store:Postgres=Host=localhost", $"Media:Janus={Environment.ProcessPath}") is { Node.DisableLan: true, Media.IsOn: true });
+        Assert.True(
+            Options("Node:Name=camserver2", "Store:Postgres=Host=localhost", $"Media:Janus={Environment.ProcessPath}")
+                is { Node.DisableLan: true, Media.IsOn: true }
+        );
 
     [Fact]
     public void One_description_for_several_hosts_labels_none() =>
-        Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key => key.Contains("Descriptions", StringComparison.Ordinal));
+        Assert.DoesNotContain(Changed(Cam, "東京 1号機;大阪 予備 表", "our two servers").Settings.Keys, key =>
+            key.Contains("Descriptions", StringComparison.Ordinal)
+        );
 
     [Fact]
-    public Task The_tool_fails_on_what_a_node_would_miss() => ToolFailsAsync("cam.clusterHost=a;b", "The key is called cam.clusterHosts");
+    public Task The_tool_fails_on_what_a_node_would_miss() =>
+        ToolFailsAsync("cam.clusterHost=a;b", "The key is called cam.clusterHosts");
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
@@ -162,8 +235,14 @@ public sealed class ImportTests
     private static ClusterOptions Options(params string[] settings)
     {
         string[] all = [$"Import:CamIni={PathOf(Cam)}", "Secret=only for tests", .. settings];
-        var section = new ConfigurationBuilder().AddCommandLine([.. all.Select(s => $"Cluster:{s}")]).Build().GetSection("Cluster");
-        return ClusterNode.Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section)).Get<OptionsFeature>().Options;
+        var section = new ConfigurationBuilder()
+            .AddCommandLine([.. all.Select(s => $"Cluster:{s}")])
+            .Build()
+            .GetSection("Cluster");
+        return ClusterNode
+            .Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section))
+            .Get<OptionsFeature>()
+            .Options;
     }
 
     private static Imported Changed(string file, string clean, string typed)

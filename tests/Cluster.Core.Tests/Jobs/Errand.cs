@@ -8,7 +8,8 @@ internal sealed class Errand : IJob
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
     {
         run.Progress = 0.5;
-        if (run.Input == "waits" || (run.Input, run.Attempt) == ("waits once", 1)) await Task.Delay(Timeout.Infinite, stop);
+        if (run.Input == "waits" || (run.Input, run.Attempt) == ("waits once", 1))
+            await Task.Delay(Timeout.Infinite, stop);
         return (run.Input, run.Attempt) switch
         {
             ("throws twice", < 3) => throw new IOException("no\0\npaper"),

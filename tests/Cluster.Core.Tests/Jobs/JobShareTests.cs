@@ -14,9 +14,26 @@ public sealed class JobShareTests
     [InlineData(true, 10, 501, 0, "12", 10, 0)]
     [InlineData(true, 10, 500, 0, "12", 0, 16)]
     [InlineData(false, 0, 0, 16, "12", 16, 0)]
-    public void Who_takes_jobs_of_half_a_second(bool spreads, int size, int threshold, int onController, string takers, int controller, int worker)
+    public void Who_takes_jobs_of_half_a_second(
+        bool spreads,
+        int size,
+        int threshold,
+        int onController,
+        string takers,
+        int controller,
+        int worker
+    )
     {
-        var share = new JobShare(new() { EnableLoadbalance = spreads, ControllerRequestSize = size, ControllerThreshold = threshold }, 1, onController);
+        var share = new JobShare(
+            new()
+            {
+                EnableLoadbalance = spreads,
+                ControllerRequestSize = size,
+                ControllerThreshold = threshold,
+            },
+            1,
+            onController
+        );
         var kind = new JobKind("k", 500, [.. takers.Select(life => (long)(life - '0'))]);
         Assert.Equal((controller, worker), (share.Of(1, kind), share.Of(2, kind)));
     }

@@ -16,7 +16,8 @@ public sealed class SqliteJobTests(ITestOutputHelper output) : JobTests(output, 
 
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresJobTests(ITestOutputHelper output, PostgresServer server)
-    : JobTests(output, $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}"), IClassFixture<PostgresServer>;
+    : JobTests(output, $"{server.ConnectionString};Search Path={PostgresServer.NewSchema()}"),
+        IClassFixture<PostgresServer>;
 
 public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAsyncLifetime
 {
@@ -37,7 +38,11 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     {
         var nodes = await _net.StartInOrderAsync("ann", "bob");
         var jobs = nodes[0].Get<IJobs>();
-        await TestNet.UntilAsync<Job>("the controller delegates", () => RunAsync(jobs, "<b>日本"), job => (job.Node, job.Result) == ("bob", $"{job.Id} <b>日本"));
+        await TestNet.UntilAsync<Job>(
+            "the controller delegates",
+            () => RunAsync(jobs, "<b>日本"),
+            job => (job.Node, job.Result) == ("bob", $"{job.Id} <b>日本")
+        );
 
         await nodes.SetAsync("Jobs:ControllerRequestSize=1");
         var kept = await RunningAsync(jobs, "waits");
@@ -47,7 +52,10 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         await nodes[1].CrashAsync();
         await jobs.SubmitAsync(Kind, "again", delegated.Id);
         var done = await EndedAsync(jobs, delegated.Id);
-        Assert.Equal((JobState.Done, "ann", 2, $"{done.Id} waits once"), (done.State, done.Node, done.Attempts, done.Result));
+        Assert.Equal(
+            (JobState.Done, "ann", 2, $"{done.Id} waits once"),
+            (done.State, done.Node, done.Attempts, done.Result)
+        );
 
         await nodes[..1].SetAsync("Jobs:AtOnce=1");
         Assert.Equal((true, false), (await jobs.CancelAsync(kept.Id), await jobs.CancelAsync(done.Id)));
@@ -65,7 +73,10 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         await nodes.SetAsync("Jobs:Attempts=2", "Jobs:Timeout=00:00:01");
 
         Job[] ended = [.. await Task.WhenAll(RunAsync(jobs, "throws twice"), RunAsync(jobs, "hangs")), tooLarge];
-        Assert.Equal(["Failed 2 IOException: no  paper", "Failed 2 It did not end within ", "Failed 1 Its result has 5000000"], ended.Select(j => $"{j.State} {j.Attempts} {j.Error[..22]}"));
+        Assert.Equal(
+            ["Failed 2 IOException: no  paper", "Failed 2 It did not end within ", "Failed 1 Its result has 5000000"],
+            ended.Select(j => $"{j.State} {j.Attempts} {j.Error[..22]}")
+        );
         Assert.True(await jobs.RetryAsync(ended[0].Id));
         Assert.Equal(JobState.Done, (await EndedAsync(jobs, ended[0].Id)).State);
 
@@ -93,7 +104,10 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
 
         await ann.StopAsync();
         await using var line = await LineAsync();
-        Assert.Equal(JobState.Queued, (await line.ReadAsync(db => new JobTable(line.Store, db).FindAsync(job.Id)))!.State);
+        Assert.Equal(
+            JobState.Queued,
+            (await line.ReadAsync(db => new JobTable(line.Store, db).FindAsync(job.Id)))!.State
+        );
     }
 
     [Fact]
@@ -105,17 +119,31 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         using var listener = new ActivityListener
         {
             ShouldListenTo = source => source.Name == "ActorCluster",
-            Sample = (ref asked) => asked.Parent.TraceId == root.TraceId ? ActivitySamplingResult.AllDataAndRecorded : ActivitySamplingResult.None,
-            ActivityStopped = span => { if (span.TraceId == root.TraceId) spans.Enqueue(span); },
+            Sample = (ref asked) =>
+                asked.Parent.TraceId == root.TraceId
+                    ? ActivitySamplingResult.AllDataAndRecorded
+                    : ActivitySamplingResult.None,
+            ActivityStopped = span =>
+            {
+                if (span.TraceId == root.TraceId)
+                    spans.Enqueue(span);
+            },
         };
         ActivitySource.AddActivityListener(listener);
 
-        foreach (var node in nodes) await node.Rooms.JoinAsync("raku", node.Name);
+        foreach (var node in nodes)
+            await node.Rooms.JoinAsync("raku", node.Name);
         await RunAsync(nodes[0].Get<IJobs>(), "");
 
         Assert.Equal(
             ["room/Join > room/Join", "room/Join > room/Join", "send errand > process errand"],
-            spans.SelectMany(parent => spans.Where(child => child.ParentSpanId == parent.SpanId).Take(1).Select(child => $"{parent.DisplayName} > {child.DisplayName}")));
+            spans.SelectMany(parent =>
+                spans
+                    .Where(child => child.ParentSpanId == parent.SpanId)
+                    .Take(1)
+                    .Select(child => $"{parent.DisplayName} > {child.DisplayName}")
+            )
+        );
     }
 
     [Fact]
@@ -123,7 +151,17 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     {
         await using var line = await LineAsync();
         using var store = new TestStore(line.Store);
-        var (id, incarnations, incarnation) = (Guid.NewGuid(), line.Store.Table("ac_life"), new Incarnation { Id = 7, Name = "ann", Address = "", Uid = 1 });
+        var (id, incarnations, incarnation) = (
+            Guid.NewGuid(),
+            line.Store.Table("ac_life"),
+            new Incarnation
+            {
+                Id = 7,
+                Name = "ann",
+                Address = "",
+                Uid = 1,
+            }
+        );
         store.Execute($"INSERT INTO {incarnations} VALUES(7, 'ann', '', 1, '', '', '', '', 1, '', 0, 'Out', 1, '')");
         await line.TransactAsync(async db =>
         {
@@ -132,7 +170,9 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
             for (var attempt = 1; attempt <= JobTable.LossesMax; attempt++)
             {
                 Assert.Empty(await ledger.TakeAsync(incarnation, [Kind], 1));
-                await db.RunAsync($"UPDATE {incarnations} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0");
+                await db.RunAsync(
+                    $"UPDATE {incarnations} SET state = 'In'; UPDATE {line.Store.Table("ac_job")} SET since = 0"
+                );
                 Assert.Single(await ledger.TakeAsync(incarnation, [Kind], 1));
                 await ledger.EndAsync(incarnation.Id, [(id, attempt - 1, JobEnd.Returned("late"))]);
                 await db.RunAsync($"UPDATE {incarnations} SET state = 'Out'");
@@ -145,11 +185,24 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
     [Fact]
     public async Task Two_schedulers_queue_each_missed_time_once_as_the_queue_has_room_and_old_jobs_go()
     {
-        await using StoreLine one = await LineAsync(), other = await LineAsync();
+        await using StoreLine one = await LineAsync(),
+            other = await LineAsync();
         using var store = new TestStore(one.Store);
         var (jobs, options) = (one.Store.Table("ac_job"), new JobOptions { QueueMax = 50, Keep = 100 });
-        Dictionary<string, ScheduleOptions> schedules = new() { ["each"] = new() { Job = Kind, Cron = "* * * * * ?", CatchUp = TimeSpan.FromMinutes(5) } };
-        JobScheduler[] both = [new(one, schedules, () => options, TimeProvider.System), new(other, schedules, () => options, TimeProvider.System)];
+        Dictionary<string, ScheduleOptions> schedules = new()
+        {
+            ["each"] = new()
+            {
+                Job = Kind,
+                Cron = "* * * * * ?",
+                CatchUp = TimeSpan.FromMinutes(5),
+            },
+        };
+        JobScheduler[] both =
+        [
+            new(one, schedules, () => options, TimeProvider.System),
+            new(other, schedules, () => options, TimeProvider.System),
+        ];
         await both[0].QueueAsync();
         store.Execute($"UPDATE {one.Store.Table("ac_schedule")} SET up_to = up_to - 3600000");
 
@@ -158,21 +211,40 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         options.QueueMax = 1_000;
         await Task.WhenAll(both.Select(scheduler => scheduler.QueueAsync()));
 
-        Assert.InRange((long)store.Execute($"SELECT count(*) FROM {jobs} HAVING count(DISTINCT due) = count(*) AND max(due) - min(due) = 1000 * (count(*) - 1)")!, 300, 350);
-        Assert.Contains("passed over", $"{store.Execute($"SELECT said FROM {one.Store.Table("ac_event")}")}", StringComparison.Ordinal);
+        Assert.InRange(
+            (long)
+                store.Execute(
+                    $"SELECT count(*) FROM {jobs} HAVING count(DISTINCT due) = count(*) AND max(due) - min(due) = 1000 * (count(*) - 1)"
+                )!,
+            300,
+            350
+        );
+        Assert.Contains(
+            "passed over",
+            $"{store.Execute($"SELECT said FROM {one.Store.Table("ac_event")}")}",
+            StringComparison.Ordinal
+        );
         store.Execute($"UPDATE {jobs} SET state = 'Done' WHERE due > (SELECT min(due) FROM {jobs})");
         await both[0].TrimAsync();
         Assert.Equal(101L, store.Execute($"SELECT count(*) FROM {jobs}"));
     }
 
-    private static async Task<Job> RunAsync(IJobs jobs, string input) => await EndedAsync(jobs, await jobs.SubmitAsync(Kind, input));
+    private static async Task<Job> RunAsync(IJobs jobs, string input) =>
+        await EndedAsync(jobs, await jobs.SubmitAsync(Kind, input));
 
-    private static async Task<Job> EndedAsync(IJobs jobs, Guid id) => (await jobs.WaitAsync(id).WaitAsync(TimeSpan.FromSeconds(60)))!;
+    private static async Task<Job> EndedAsync(IJobs jobs, Guid id) =>
+        (await jobs.WaitAsync(id).WaitAsync(TimeSpan.FromSeconds(60)))!;
 
     private static async Task<Job> RunningAsync(IJobs jobs, string input)
     {
         var id = await jobs.SubmitAsync(Kind, input);
-        return (await TestNet.UntilAsync<Job?>("it is half done", () => jobs.FindAsync(id), job => job is { State: JobState.Running, Progress: 0.5 }))!;
+        return (
+            await TestNet.UntilAsync<Job?>(
+                "it is half done",
+                () => jobs.FindAsync(id),
+                job => job is { State: JobState.Running, Progress: 0.5 }
+            )
+        )!;
     }
 
     private async Task<StoreLine> LineAsync()

@@ -16,9 +16,17 @@ public sealed class ScheduleZoneTests
     [InlineData("Asia/Tokio")]
     [InlineData("")]
     [InlineData("../Asia/Tokyo")]
-    public void An_unknown_zone_is_named(string zone) => Assert.Equal(
-        $"Cluster:Schedules:lunch:Zone is '{zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.",
-        Assert.Single(Schedule(zone).Faults("lunch")));
+    public void An_unknown_zone_is_named(string zone) =>
+        Assert.Equal(
+            $"Cluster:Schedules:lunch:Zone is '{zone}', which this machine does not know; give one like Asia/Tokyo, or UTC.",
+            Assert.Single(Schedule(zone).Faults("lunch"))
+        );
 
-    private static ScheduleOptions Schedule(string zone) => new() { Job = "announce", Cron = "0 0 12 * * ?", Zone = zone };
+    private static ScheduleOptions Schedule(string zone) =>
+        new()
+        {
+            Job = "announce",
+            Cron = "0 0 12 * * ?",
+            Zone = zone,
+        };
 }

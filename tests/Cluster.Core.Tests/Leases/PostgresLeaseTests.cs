@@ -35,7 +35,10 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
         Execute("CREATE ROLE guest LOGIN PASSWORD 'guest'; GRANT USAGE ON SCHEMA actorcluster TO guest");
         var ann = LeaseAt($"{server.ConnectionString};Username=guest;Password=guest");
 
-        Assert.Matches("^.*permission denied for table ac_lease. GRANT.*$", (await Assert.ThrowsAsync<LeaseException>(ann.Acquire)).Message);
+        Assert.Matches(
+            "^.*permission denied for table ac_lease. GRANT.*$",
+            (await Assert.ThrowsAsync<LeaseException>(ann.Acquire)).Message
+        );
         Assert.False(ann.CheckLease());
 
         Execute("GRANT SELECT, INSERT, UPDATE ON ac_lease TO guest");
@@ -45,8 +48,12 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
     [Fact]
     public async Task Rights_to_its_schema_are_enough_to_make_the_table()
     {
-        Execute("CREATE ROLE tenant LOGIN PASSWORD 'tenant'; CREATE SCHEMA rented; GRANT CREATE, USAGE ON SCHEMA rented TO tenant");
-        Assert.True(await LeaseAt($"{server.ConnectionString};Username=tenant;Password=tenant;Search Path=rented").Acquire());
+        Execute(
+            "CREATE ROLE tenant LOGIN PASSWORD 'tenant'; CREATE SCHEMA rented; GRANT CREATE, USAGE ON SCHEMA rented TO tenant"
+        );
+        Assert.True(
+            await LeaseAt($"{server.ConnectionString};Username=tenant;Password=tenant;Search Path=rented").Acquire()
+        );
     }
 
     [Fact]
@@ -68,10 +75,15 @@ public sealed class PostgresLeaseTests(PostgresServer server) : StoreLeaseTests,
     public async Task A_database_in_recovery_gives_no_lease()
     {
         using var standby = server.Standby();
-        Assert.Matches("^.*it is a standby, or in recovery.*$", (await Assert.ThrowsAsync<LeaseException>(LeaseAt(standby.ConnectionString).Acquire)).Message);
+        Assert.Matches(
+            "^.*it is a standby, or in recovery.*$",
+            (await Assert.ThrowsAsync<LeaseException>(LeaseAt(standby.ConnectionString).Acquire)).Message
+        );
     }
 
-    protected override object? Execute(string sql) => server.Execute(sql.Replace("ac_lease", "actorcluster.ac_lease", StringComparison.Ordinal));
+    protected override object? Execute(string sql) =>
+        server.Execute(sql.Replace("ac_lease", "actorcluster.ac_lease", StringComparison.Ordinal));
 
-    private Lease LeaseAt(string store) => LeaseOf("ann", NewSystem($"{ForAnHour}\nactorcluster.store.postgres = \"{store}\""));
+    private Lease LeaseAt(string store) =>
+        LeaseOf("ann", NewSystem($"{ForAnHour}\nactorcluster.store.postgres = \"{store}\""));
 }

@@ -11,13 +11,14 @@ public abstract class StoreLeaseTests : LeaseConformance
 
     protected override string ConfigPath => StoreLease.ConfigPath;
 
-    protected override Config Config => $$"""
-        akka { loglevel = OFF, stdout-loglevel = OFF }
-        actorcluster {
-          {{StoreSetting}}
-          lease { lease-class = "ActorCluster.Leases.StoreLease, ActorCluster.Core", heartbeat-interval = 500ms, heartbeat-timeout = 6s, lease-operation-timeout = 30s }
-        }
-        """;
+    protected override Config Config =>
+        $$"""
+            akka { loglevel = OFF, stdout-loglevel = OFF }
+            actorcluster {
+              {{StoreSetting}}
+              lease { lease-class = "ActorCluster.Leases.StoreLease, ActorCluster.Core", heartbeat-interval = 500ms, heartbeat-timeout = 6s, lease-operation-timeout = 30s }
+            }
+            """;
 
     protected abstract string StoreSetting { get; }
 
@@ -26,9 +27,19 @@ public abstract class StoreLeaseTests : LeaseConformance
     {
         var system = NewSystem(ForAnHour);
         var own = (StoreLease)LeaseOf(LeaseName, system);
-        Lease[] all = [own, .. Enumerable.Range(0, 2_500).Select(i => LeaseProvider.Get(system).GetLease($"{LeaseName} 'é\"{i}", ConfigPath, LeaseName))];
+        Lease[] all =
+        [
+            own,
+            .. Enumerable
+                .Range(0, 2_500)
+                .Select(i => LeaseProvider.Get(system).GetLease($"{LeaseName} 'é\"{i}", ConfigPath, LeaseName)),
+        ];
         Assert.All(await Task.WhenAll(all.Select(l => l.Acquire())), Assert.True);
-        await TestCluster.UntilAsync("one statement has renewed all", () => Execute($"SELECT count(DISTINCT until) FROM ac_lease WHERE owner = '{LeaseName}'"), times => times is 1L);
+        await TestCluster.UntilAsync(
+            "one statement has renewed all",
+            () => Execute($"SELECT count(DISTINCT until) FROM ac_lease WHERE owner = '{LeaseName}'"),
+            times => times is 1L
+        );
         var (token, bob) = (own.Token, (StoreLease)LeaseOf("bob"));
 
         await system.Terminate();
@@ -45,7 +56,10 @@ public abstract class StoreLeaseTests : LeaseConformance
         Assert.False(await LeaseOf("ann").Acquire());
     }
 
-    protected override Task TakeAwayAsync() => Task.FromResult(Execute($"UPDATE ac_lease SET owner = 'eve', life = 1, token = token + 1 WHERE name = '{LeaseName}'"));
+    protected override Task TakeAwayAsync() =>
+        Task.FromResult(
+            Execute($"UPDATE ac_lease SET owner = 'eve', life = 1, token = token + 1 WHERE name = '{LeaseName}'")
+        );
 
     protected abstract object? Execute(string sql);
 }

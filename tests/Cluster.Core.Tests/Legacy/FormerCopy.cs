@@ -34,7 +34,15 @@ internal sealed class FormerCopy : IDisposable
         }
         var database = $"t{Guid.NewGuid():N}";
         postgres.Execute($"CREATE DATABASE {database}");
-        Address = new StoreAddress(true, new NpgsqlConnectionStringBuilder(postgres.ConnectionString) { Database = database, SearchPath = "actorcluster" }.ConnectionString, "actorcluster");
+        Address = new StoreAddress(
+            true,
+            new NpgsqlConnectionStringBuilder(postgres.ConnectionString)
+            {
+                Database = database,
+                SearchPath = "actorcluster",
+            }.ConnectionString,
+            "actorcluster"
+        );
         Restore(Path.Combine(released, "cluster.sql.gz"));
     }
 
@@ -48,12 +56,18 @@ internal sealed class FormerCopy : IDisposable
 
     /// <summary>As a node's start does.</summary>
     /// <param name="waits">Told why, while it has to wait.</param>
-    public Task StartAsync(Action<string>? waits = null) => ClusterSchema.PrepareAsync(
-        Address, FormerRoom.All(Address, static _ => { }, Log, TimeProvider.System), waits ?? (why => Assert.Fail($"The start waits: {why}")));
+    public Task StartAsync(Action<string>? waits = null) =>
+        ClusterSchema.PrepareAsync(
+            Address,
+            FormerRoom.All(Address, static _ => { }, Log, TimeProvider.System),
+            waits ?? (why => Assert.Fail($"The start waits: {why}"))
+        );
 
     public DbConnection Open()
     {
-        DbConnection connection = Address.IsPostgres ? new NpgsqlConnection(Address.ConnectionString) : new SqliteConnection(Address.ConnectionString);
+        DbConnection connection = Address.IsPostgres
+            ? new NpgsqlConnection(Address.ConnectionString)
+            : new SqliteConnection(Address.ConnectionString);
         connection.Open();
         return connection;
     }
@@ -75,7 +89,19 @@ internal sealed class FormerCopy : IDisposable
         command.CommandText = sql;
         using var reader = command.ExecuteReader();
         var rows = new List<string>();
-        while (reader.Read()) rows.Add(string.Join('|', Enumerable.Range(0, reader.FieldCount).Select(i => reader.GetValue(i) is byte[] bytes ? Convert.ToHexStringLower(bytes) : $"{reader.GetValue(i)}")));
+        while (reader.Read())
+            rows.Add(
+                string.Join(
+                    '|',
+                    Enumerable
+                        .Range(0, reader.FieldCount)
+                        .Select(i =>
+                            reader.GetValue(i) is byte[] bytes
+                                ? Convert.ToHexStringLower(bytes)
+                                : $"{reader.GetValue(i)}"
+                        )
+                )
+            );
         return rows;
     }
 
@@ -84,35 +110,57 @@ internal sealed class FormerCopy : IDisposable
     {
         using var connection = Open();
         using var command = connection.CreateCommand();
-        command.CommandText = $"SELECT sequence_number, manifest, snapshot FROM ac_snapshot WHERE persistence_id='{RoomJournal.IdOf(room).Replace("'", "''", StringComparison.Ordinal)}'";
+        command.CommandText =
+            $"SELECT sequence_number, manifest, snapshot FROM ac_snapshot WHERE persistence_id='{RoomJournal.IdOf(room).Replace("'", "''", StringComparison.Ordinal)}'";
         using var reader = command.ExecuteReader();
         Assert.True(reader.Read(), $"Room {room} has no snapshot.");
         var memory = new RoomMemory(new ChatRoom());
-        memory.Restore((RoomSnapshot)RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot)).Read(reader.GetString(1), (byte[])reader.GetValue(2)), reader.GetInt64(0));
+        memory.Restore(
+            (RoomSnapshot)
+                RoomWire
+                    .Types.Single(t => t.Type == typeof(RoomSnapshot))
+                    .Read(reader.GetString(1), (byte[])reader.GetValue(2)),
+            reader.GetInt64(0)
+        );
         return memory;
     }
 
     public void Dispose()
     {
-        if (Address.IsPostgres) NpgsqlConnection.ClearPool(new NpgsqlConnection(Address.ConnectionString));
-        else SqliteConnection.ClearPool(new SqliteConnection(Address.ConnectionString));
+        if (Address.IsPostgres)
+            NpgsqlConnection.ClearPool(new NpgsqlConnection(Address.ConnectionString));
+        else
+            SqliteConnection.ClearPool(new SqliteConnection(Address.ConnectionString));
         _folder.Remove();
     }
 
     private static void Unpack(string file, Stream into)
     {
         using var gzip = new GZipStream(File.OpenRead(file), CompressionMode.Decompress);
-        using (into) gzip.CopyTo(into);
+        using (into)
+            gzip.CopyTo(into);
     }
 
     private void Restore(string file)
     {
         var to = new NpgsqlConnectionStringBuilder(Address.ConnectionString);
-        using var psql = Process.Start(new ProcessStartInfo(Path.Combine(PostgresServer.FindPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--output=/dev/null"])
-        {
-            RedirectStandardInput = true,
-            Environment = { ["PGHOST"] = to.Host, ["PGPORT"] = $"{to.Port}", ["PGUSER"] = to.Username, ["PGPASSWORD"] = to.Password, ["PGDATABASE"] = to.Database },
-        })!;
+        using var psql = Process.Start(
+            new ProcessStartInfo(
+                Path.Combine(PostgresServer.FindPrograms(), "psql"),
+                ["--quiet", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--single-transaction", "--output=/dev/null"]
+            )
+            {
+                RedirectStandardInput = true,
+                Environment =
+                {
+                    ["PGHOST"] = to.Host,
+                    ["PGPORT"] = $"{to.Port}",
+                    ["PGUSER"] = to.Username,
+                    ["PGPASSWORD"] = to.Password,
+                    ["PGDATABASE"] = to.Database,
+                },
+            }
+        )!;
         Unpack(file, psql.StandardInput.BaseStream);
         psql.WaitForExit();
         Assert.Equal(0, psql.ExitCode);
@@ -121,7 +169,10 @@ internal sealed class FormerCopy : IDisposable
     private static string Root()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
-            if (File.Exists(Path.Combine(folder.FullName, "ActorCluster.sln"))) return folder.FullName;
-        throw new DirectoryNotFoundException($"No folder above {AppContext.BaseDirectory} holds ActorCluster.sln; run the tests inside the repository.");
+            if (File.Exists(Path.Combine(folder.FullName, "ActorCluster.sln")))
+                return folder.FullName;
+        throw new DirectoryNotFoundException(
+            $"No folder above {AppContext.BaseDirectory} holds ActorCluster.sln; run the tests inside the repository."
+        );
     }
 }

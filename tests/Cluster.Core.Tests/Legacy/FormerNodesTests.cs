@@ -46,5 +46,9 @@ public sealed class FormerNodesTests
     public async Task A_proved_end_needs_no_waiting() => Assert.Null(await LookAsync(lease: 5, age: 0, holds: false));
 
     private Task<string?> LookAsync(long lease, double age, bool? holds = null) =>
-        _nodes.WaitForAsync([new FormerMember(1, "node1", lease, TimeSpan.FromSeconds(age), null, null, null)], Lasts, _ => Task.FromResult(holds));
+        _nodes.WaitForAsync(
+            [new FormerMember(1, "node1", lease, TimeSpan.FromSeconds(age), null, null, null)],
+            Lasts,
+            _ => Task.FromResult(holds)
+        );
 }

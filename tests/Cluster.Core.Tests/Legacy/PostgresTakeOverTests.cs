@@ -17,7 +17,11 @@ public sealed class PostgresTakeOverTests(PostgresServer server) : TakeOverTests
             hold.CommandText = "SELECT pg_advisory_lock_shared(hashtextextended(uuid::text || '#3', 0)) FROM cluster";
             hold.ExecuteNonQuery();
             var refused = await Assert.ThrowsAsync<ClusterStartException>(() => store.StartAsync());
-            Assert.StartsWith("node1 of the classic engine still runs on this database: its session holds its lock.", refused.Message, StringComparison.Ordinal);
+            Assert.StartsWith(
+                "node1 of the classic engine still runs on this database: its session holds its lock.",
+                refused.Message,
+                StringComparison.Ordinal
+            );
             hold.CommandText = "SELECT pg_advisory_unlock_all()";
             hold.ExecuteNonQuery();
         }
@@ -25,6 +29,9 @@ public sealed class PostgresTakeOverTests(PostgresServer server) : TakeOverTests
     }
 
     [Fact]
-    public Task A_schema_of_another_release_is_refused() => RequireRefusedAsync(
-        "UPDATE schema_version SET version=8", "has schema version 8; this build knows up to 7. Start the newer release that wrote it.");
+    public Task A_schema_of_another_release_is_refused() =>
+        RequireRefusedAsync(
+            "UPDATE schema_version SET version=8",
+            "has schema version 8; this build knows up to 7. Start the newer release that wrote it."
+        );
 }

@@ -28,7 +28,9 @@ namespace ActorCluster.Tests.Lifecycle;
 /// <summary>Our features in a cluster that the application runs.</summary>
 public sealed class ExistingClusterTests(ITestOutputHelper output)
 {
-    private static readonly IMessageExtractor s_extractor = HashCodeMessageExtractor.Create(2, message => message as string);
+    private static readonly IMessageExtractor s_extractor = HashCodeMessageExtractor.Create(2, message =>
+        message as string
+    );
 
     [Fact]
     public async Task All_features_work_and_the_applications_settings_regions_and_journal_stay_its_own()
@@ -47,30 +49,63 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         await ann.GetRequiredService<IChatRooms>().JoinAsync("lobby", "eve");
         await bob.GetRequiredService<IChatRooms>().SayAsync("lobby", "eve", "hello");
-        Assert.Equal(["", "hello"], (await ann.GetRequiredService<IChatRooms>().HistoryAsync("lobby")).Select(entry => entry.Text));
+        Assert.Equal(
+            ["", "hello"],
+            (await ann.GetRequiredService<IChatRooms>().HistoryAsync("lobby")).Select(entry => entry.Text)
+        );
         using var online = ann.GetRequiredService<IPresence>().Hold("eve");
-        await TestCluster.UntilAsync<bool>("eve is online", () => bob.GetRequiredService<IPresence>().IsOnlineAsync("eve"), isOnline => isOnline);
+        await TestCluster.UntilAsync<bool>(
+            "eve is online",
+            () => bob.GetRequiredService<IPresence>().IsOnlineAsync("eve"),
+            isOnline => isOnline
+        );
         await ann.GetRequiredService<IConferences>().JoinAsync("standup", "eve");
         Assert.NotNull(await bob.GetRequiredService<IConferences>().ViewAsync("standup"));
         var jobs = bob.GetRequiredService<IJobs>();
-        Assert.Equal(JobState.Done, (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State);
-        Assert.Equal(1, await bob.GetRequiredService<ActorRegistry>().Get<SingletonActorTests.Tally>().Ask<long>("token", TestCluster.Patience));
+        Assert.Equal(
+            JobState.Done,
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+        );
+        Assert.Equal(
+            1,
+            await bob.GetRequiredService<ActorRegistry>()
+                .Get<SingletonActorTests.Tally>()
+                .Ask<long>("token", TestCluster.Patience)
+        );
         Assert.Empty((await ann.GetRequiredService<IClientSessions>().DisconnectUserAsync("eve")).Unreached);
-        Assert.Equal(ann.GetRequiredService<IGatewayNode>().Secrets.Single(), bob.GetRequiredService<IGatewayNode>().Secrets.Single());
+        Assert.Equal(
+            ann.GetRequiredService<IGatewayNode>().Secrets.Single(),
+            bob.GetRequiredService<IGatewayNode>().Secrets.Single()
+        );
 
         Assert.Equal("stored lobby", await StoreAsync(ann));
         var database = new TestStore(StoreLocation.OfFile(cluster.File));
-        Assert.Equal("hotel", database.Execute(
-            "SELECT group_concat(DISTINCT persistence_id) FROM journal WHERE persistence_id NOT LIKE '/system/sharding/room%'"));
+        Assert.Equal(
+            "hotel",
+            database.Execute(
+                "SELECT group_concat(DISTINCT persistence_id) FROM journal WHERE persistence_id NOT LIKE '/system/sharding/room%'"
+            )
+        );
         Assert.Equal(0L, database.Execute("SELECT count(*) FROM ac_journal WHERE persistence_id = 'hotel'"));
         Assert.All(
             (string[])
-            [
-                "akka.remote.dot-netty.tcp.transport-class", "akka.remote.dot-netty.tcp.maximum-frame-size", "akka.cluster.downing-provider-class",
-                "akka.cluster.failure-detector.acceptable-heartbeat-pause", "akka.cluster.gossip-interval", "akka.cluster.sharding.retry-interval",
-                "akka.cluster.singleton.hand-over-retry-interval", "akka.persistence.journal.plugin", "akka.persistence.snapshot-store.plugin",
-            ],
-            key => Assert.Equal(stock.Settings.Config.GetString(key), ann.GetRequiredService<ActorSystem>().Settings.Config.GetString(key)));
+                [
+                    "akka.remote.dot-netty.tcp.transport-class",
+                    "akka.remote.dot-netty.tcp.maximum-frame-size",
+                    "akka.cluster.downing-provider-class",
+                    "akka.cluster.failure-detector.acceptable-heartbeat-pause",
+                    "akka.cluster.gossip-interval",
+                    "akka.cluster.sharding.retry-interval",
+                    "akka.cluster.singleton.hand-over-retry-interval",
+                    "akka.persistence.journal.plugin",
+                    "akka.persistence.snapshot-store.plugin",
+                ],
+            key =>
+                Assert.Equal(
+                    stock.Settings.Config.GetString(key),
+                    ann.GetRequiredService<ActorSystem>().Settings.Config.GetString(key)
+                )
+        );
         Assert.Empty(ann.GetRequiredService<IGatewayNode>().Status().Findings);
 
         static Task<string> StoreAsync(IServiceProvider node) =>
@@ -79,9 +114,15 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         static AkkaConfigurationBuilder WithHotel(AkkaConfigurationBuilder akka) =>
             akka.WithShardRegion<HotelRoom>("room", _ => Props.Create<HotelRoom>(), s_extractor, new ShardOptions());
 
-        void With(AkkaConfigurationBuilder akka) => WithHotel(akka)
-            .WithChatRooms().WithPresence().WithConferences().WithJob<Idle>()
-            .WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) => Props.Create(() => new SingletonActorTests.Tally(term.Token, terms)));
+        void With(AkkaConfigurationBuilder akka) =>
+            WithHotel(akka)
+                .WithChatRooms()
+                .WithPresence()
+                .WithConferences()
+                .WithJob<Idle>()
+                .WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) =>
+                    Props.Create(() => new SingletonActorTests.Tally(term.Token, terms))
+                );
     }
 
     [Fact]
@@ -89,15 +130,19 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
         var scribe = ActorRefs.Nobody as IActorRef;
-        var ann = await cluster.StartAsync(akka => akka
-            .WithActors((system, _) => scribe = system.ActorOf(Scribe.Of("order", Plugin.Ours)))
-            .WithClusterPersistence());
+        var ann = await cluster.StartAsync(akka =>
+            akka.WithActors((system, _) => scribe = system.ActorOf(Scribe.Of("order", Plugin.Ours)))
+                .WithClusterPersistence()
+        );
 
         Assert.Equal(1L, await Scribe.DoAsync(scribe, order => order.Write("paid")));
         Assert.IsType<SaveSnapshotSuccess>(await Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")));
 
         var database = new TestStore(StoreLocation.OfFile(cluster.File));
-        Assert.Equal("order", database.Execute("SELECT persistence_id FROM ac_journal JOIN ac_snapshot USING (persistence_id)"));
+        Assert.Equal(
+            "order",
+            database.Execute("SELECT persistence_id FROM ac_journal JOIN ac_snapshot USING (persistence_id)")
+        );
         var settings = ann.GetRequiredService<ActorSystem>().Settings.Config.GetConfig("akka.persistence");
         Assert.Equal("akka.persistence.journal.sql", settings.GetString("journal.plugin"));
         Assert.Equal(50, settings.GetInt("max-concurrent-recoveries"));
@@ -109,7 +154,9 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
         await cluster.StartAsync(null);
-        var caller = await cluster.StartAsync(akka => akka.WithClusterStore(Section(("Limits:AskTimeout", "1s"))).WithChatRooms("chat").WithPresence("chat"));
+        var caller = await cluster.StartAsync(akka =>
+            akka.WithClusterStore(Section(("Limits:AskTimeout", "1s"))).WithChatRooms("chat").WithPresence("chat")
+        );
         await StockCluster.ReadyAsync(caller);
         var rooms = caller.GetRequiredService<IChatRooms>();
 
@@ -118,9 +165,13 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         Assert.True(failure.IsTransient);
         Assert.StartsWith("No member has the role 'chat'", failure.Message, StringComparison.Ordinal);
         Assert.Contains(cluster.Log, line => line.Contains("No member has the role 'chat'", StringComparison.Ordinal));
-        await StockCluster.ReadyAsync(await cluster.StartAsync(akka => akka.WithChatRooms("chat").WithPresence("chat"), role: "chat"));
+        await StockCluster.ReadyAsync(
+            await cluster.StartAsync(akka => akka.WithChatRooms("chat").WithPresence("chat"), role: "chat")
+        );
         Assert.Equal(1, (await Hosting.TestNet.AnswerAsync(() => rooms.JoinAsync("lobby", "eve"))).Seq);
-        Assert.False(await Hosting.TestNet.AnswerAsync(() => caller.GetRequiredService<IPresence>().IsOnlineAsync("eve")));
+        Assert.False(
+            await Hosting.TestNet.AnswerAsync(() => caller.GetRequiredService<IPresence>().IsOnlineAsync("eve"))
+        );
         Assert.DoesNotContain(cluster.Log, line => line.Contains("serializ", StringComparison.OrdinalIgnoreCase));
     }
 
@@ -149,7 +200,8 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
             await foreach (var entry in rooms.ListenAsync("lobby", after: 1))
             {
                 seqs.Add(entry.Seq);
-                if (seqs.Count == count) break;
+                if (seqs.Count == count)
+                    break;
             }
             return seqs;
         }
@@ -168,13 +220,25 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         database.Execute($"{statement}; DELETE FROM {JobSchema.Hosts}; DELETE FROM ac_controller_host");
 
-        await TestCluster.UntilAsync("both are in",
-            () => database.Execute("SELECT count(*) FROM ac_life WHERE state = 'In'"), found => found is 2L);
-        await TestCluster.UntilAsync("both offer their jobs",
-            () => database.Execute($"SELECT count(*) FROM {JobSchema.Hosts}"), found => found is 2L);
+        await TestCluster.UntilAsync(
+            "both are in",
+            () => database.Execute("SELECT count(*) FROM ac_life WHERE state = 'In'"),
+            found => found is 2L
+        );
+        await TestCluster.UntilAsync(
+            "both offer their jobs",
+            () => database.Execute($"SELECT count(*) FROM {JobSchema.Hosts}"),
+            found => found is 2L
+        );
         var jobs = bob.GetRequiredService<IJobs>();
-        Assert.Equal(JobState.Done, (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State);
-        Assert.Equal([MemberStatus.Up, MemberStatus.Up], Cluster.Get(ann.GetRequiredService<ActorSystem>()).State.Members.Select(member => member.Status));
+        Assert.Equal(
+            JobState.Done,
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+        );
+        Assert.Equal(
+            [MemberStatus.Up, MemberStatus.Up],
+            Cluster.Get(ann.GetRequiredService<ActorSystem>()).State.Members.Select(member => member.Status)
+        );
     }
 
     [Fact]
@@ -184,9 +248,15 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var first = await cluster.StartAsync(akka => akka.WithChatRooms());
         await StockCluster.ReadyAsync(first);
 
-        var second = (await cluster.StartAsync(akka => akka.WithChatRooms(), isOwnSeed: true)).GetRequiredService<IGatewayNode>();
+        var second = (
+            await cluster.StartAsync(akka => akka.WithChatRooms(), isOwnSeed: true)
+        ).GetRequiredService<IGatewayNode>();
 
-        await TestCluster.UntilAsync("it says why", () => second.Readiness.Reason, why => why.Contains("uses the same tables", StringComparison.Ordinal));
+        await TestCluster.UntilAsync(
+            "it says why",
+            () => second.Readiness.Reason,
+            why => why.Contains("uses the same tables", StringComparison.Ordinal)
+        );
         Assert.True(first.GetRequiredService<IGatewayNode>().Readiness.IsReady);
     }
 
@@ -198,16 +268,26 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
         var first = await cluster.StartAsync(WithTally);
         await StockCluster.ReadyAsync(first);
 
-        var second = await cluster.StartAsync(akka => WithTally(akka.WithClusterStore(Section(("Sqlite", $"{cluster.File}.other")))));
+        var second = await cluster.StartAsync(akka =>
+            WithTally(akka.WithClusterStore(Section(("Sqlite", $"{cluster.File}.other"))))
+        );
 
-        var end = await TestCluster.UntilAsync("it ends", () => second.GetRequiredService<NodeState>().End, end => end is not null);
+        var end = await TestCluster.UntilAsync(
+            "it ends",
+            () => second.GetRequiredService<NodeState>().End,
+            end => end is not null
+        );
         Assert.Contains("uses another database", end!.Reason, StringComparison.Ordinal);
-        await TestCluster.UntilAsync("it stops", () => second.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested);
+        await TestCluster.UntilAsync("it stops", () =>
+            second.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested
+        );
         Environment.ExitCode = 0; // It has set that of this process.
         Assert.Equal(["start 1"], terms);
 
         void WithTally(AkkaConfigurationBuilder akka) =>
-            akka.WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) => Props.Create(() => new SingletonActorTests.Tally(term.Token, terms)));
+            akka.WithSingletonActor<SingletonActorTests.Tally>("tally", (term, _) =>
+                Props.Create(() => new SingletonActorTests.Tally(term.Token, terms))
+            );
     }
 
     [Fact]
@@ -220,7 +300,10 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         var jobs = node.GetRequiredService<IJobs>();
         await TestCluster.UntilAsync("it is a member", () => node.GetRequiredService<JobsFeature>().Intake.IsCompleted);
-        Assert.Equal(JobState.Done, (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State);
+        Assert.Equal(
+            JobState.Done,
+            (await jobs.WaitAsync(await jobs.SubmitAsync("idle")).WaitAsync(TestCluster.Patience))!.State
+        );
         Assert.False(node.GetRequiredService<IGatewayNode>().Readiness.IsReady);
     }
 
@@ -247,14 +330,17 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
 
         await cluster.StartAsync(akka => akka.WithChatRooms(), hasServices: false);
 
-        Assert.Contains(cluster.Log, line => line.Contains("Call services.AddClusterServices()", StringComparison.Ordinal));
+        Assert.Contains(cluster.Log, line =>
+            line.Contains("Call services.AddClusterServices()", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task With_our_downing_provider_a_node_has_one_row()
     {
         await using var cluster = new StockCluster(output);
-        var provider = "akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core\"";
+        var provider =
+            "akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core\"";
         var node = await cluster.StartAsync(akka => akka.AddHocon(provider, HoconAddMode.Prepend).WithChatRooms());
         await StockCluster.ReadyAsync(node);
 
@@ -267,15 +353,31 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
 
-        var rejected = await Assert.ThrowsAsync<ClusterStartException>(() => cluster.StartAsync(akka => akka
-            .WithChatRooms()
-            .WithShardRegion<HotelRoom>("actorcluster-room", _ => Props.Create<HotelRoom>(), s_extractor, new ShardOptions())));
+        var rejected = await Assert.ThrowsAsync<ClusterStartException>(() =>
+            cluster.StartAsync(akka =>
+                akka.WithChatRooms()
+                    .WithShardRegion<HotelRoom>(
+                        "actorcluster-room",
+                        _ => Props.Create<HotelRoom>(),
+                        s_extractor,
+                        new ShardOptions()
+                    )
+            )
+        );
 
-        Assert.Equal("The application has a shard region named 'actorcluster-room', which ActorCluster needs. Rename that region.", rejected.Message);
+        Assert.Equal(
+            "The application has a shard region named 'actorcluster-room', which ActorCluster needs. Rename that region.",
+            rejected.Message
+        );
     }
 
-    internal static IConfigurationSection Section(params (string Key, string Value)[] values) => new ConfigurationBuilder()
-        .AddInMemoryCollection(values.Select(value => KeyValuePair.Create($"Cluster:{value.Key}", (string?)value.Value))).Build().GetSection("Cluster");
+    internal static IConfigurationSection Section(params (string Key, string Value)[] values) =>
+        new ConfigurationBuilder()
+            .AddInMemoryCollection(
+                values.Select(value => KeyValuePair.Create($"Cluster:{value.Key}", (string?)value.Value))
+            )
+            .Build()
+            .GetSection("Cluster");
 
     private sealed class Idle : IJob
     {
@@ -286,10 +388,9 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         public override string PersistenceId => "hotel";
 
-        protected override void OnCommand(object message) => Persist(message, stored => Sender.Tell($"stored {stored}"));
+        protected override void OnCommand(object message) =>
+            Persist(message, stored => Sender.Tell($"stored {stored}"));
 
-        protected override void OnRecover(object message)
-        {
-        }
+        protected override void OnRecover(object message) { }
     }
 }

@@ -12,11 +12,24 @@ namespace ActorCluster.Tests.Lifecycle;
 public sealed class JournalDatabaseTests
 {
     [Theory]
-    [InlineData("PostgreSQL.15", "Host=db1;Username=shop;Password=hunter2", null, "PostgreSQL db1, schema actorcluster")]
-    [InlineData("PostgreSQL", "Server=db1;User Id=shop;Search Path=Tenant1,public", null, "PostgreSQL db1, schema actorcluster_tenant1")]
+    [InlineData(
+        "PostgreSQL.15",
+        "Host=db1;Username=shop;Password=hunter2",
+        null,
+        "PostgreSQL db1, schema actorcluster"
+    )]
+    [InlineData(
+        "PostgreSQL",
+        "Server=db1;User Id=shop;Search Path=Tenant1,public",
+        null,
+        "PostgreSQL db1, schema actorcluster_tenant1"
+    )]
     [InlineData("PostgreSQL.9.5", "Host=db1", "orders", "PostgreSQL db1, schema actorcluster_orders")]
     public void It_is_that_of_the_journal(string provider, string connection, string? schema, string expected) =>
-        Assert.Equal(expected, DatabaseOf(Clustered().WithSqlPersistence(connection, provider, schemaName: schema).WithChatRooms()));
+        Assert.Equal(
+            expected,
+            DatabaseOf(Clustered().WithSqlPersistence(connection, provider, schemaName: schema).WithChatRooms())
+        );
 
     [Theory]
     [InlineData("SQLite.MS", "Cache=Shared;Data Source=/srv/shop.db", "/srv/shop.db")]
@@ -27,21 +40,37 @@ public sealed class JournalDatabaseTests
     [Theory]
     [InlineData("Store:Sqlite")]
     [InlineData("Sqlite")]
-    public void WithClusterStore_names_another_one(string key) => Assert.Equal($"SQLite {Path.GetFullPath("/srv/chat.db")}", DatabaseOf(Clustered()
-        .WithSqlPersistence("Server=db1", "SqlServer.2019").WithClusterStore(ExistingClusterTests.Section((key, "/srv/chat.db"))).WithChatRooms()));
+    public void WithClusterStore_names_another_one(string key) =>
+        Assert.Equal(
+            $"SQLite {Path.GetFullPath("/srv/chat.db")}",
+            DatabaseOf(
+                Clustered()
+                    .WithSqlPersistence("Server=db1", "SqlServer.2019")
+                    .WithClusterStore(ExistingClusterTests.Section((key, "/srv/chat.db")))
+                    .WithChatRooms()
+            )
+        );
 
     [Theory]
     [InlineData(null, null, "is in memory, or there is none")]
     [InlineData("SqlServer.2019", "Server=db1;Password=hunter2", "is on SqlServer.2019")]
     [InlineData("SQLite.MS", "Filename=file:memdb.db;Mode=Memory;Cache=Shared", "is on SQLite in memory")]
     [InlineData("PostgreSQL.15", "Host=db1;Pasword=hunter2", "has a connection string that cannot be read")]
-    public void One_that_cannot_be_used_is_rejected_in_one_line_with_the_fix(string? provider, string? connection, string why)
+    public void One_that_cannot_be_used_is_rejected_in_one_line_with_the_fix(
+        string? provider,
+        string? connection,
+        string why
+    )
     {
         var akka = provider is null ? Clustered() : Clustered().WithSqlPersistence(connection!, provider);
 
         var rejected = Assert.Throws<ClusterStartException>(() => akka.WithChatRooms());
 
-        Assert.StartsWith($"ActorCluster needs a database, and the application's journal {why}. Call WithSql", rejected.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"ActorCluster needs a database, and the application's journal {why}. Call WithSql",
+            rejected.Message,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotMatch("\n|hunter2", rejected.Message);
     }
 
@@ -50,7 +79,9 @@ public sealed class JournalDatabaseTests
     {
         var akka = Clustered().WithSqlPersistence("Data Source=shop.db", "SQLite.MS").WithChatRooms();
 
-        var rejected = Assert.Throws<InvalidOperationException>(() => akka.WithClusterStore(ExistingClusterTests.Section()));
+        var rejected = Assert.Throws<InvalidOperationException>(() =>
+            akka.WithClusterStore(ExistingClusterTests.Section())
+        );
 
         Assert.StartsWith("WithClusterStore comes too late.", rejected.Message, StringComparison.Ordinal);
     }
@@ -58,14 +89,30 @@ public sealed class JournalDatabaseTests
     [Fact]
     public void Settings_are_checked_and_those_of_our_own_cluster_are_warned_of()
     {
-        var akka = Clustered().WithClusterStore(
-            ExistingClusterTests.Section(("Store:Sqlite", "chat.db"), ("Node:Link", "10.0.0.1:1"), ("Limts:Connections", "5")));
+        var akka = Clustered()
+            .WithClusterStore(
+                ExistingClusterTests.Section(
+                    ("Store:Sqlite", "chat.db"),
+                    ("Node:Link", "10.0.0.1:1"),
+                    ("Limts:Connections", "5")
+                )
+            );
 
-        Assert.StartsWith("Cluster:Limts is no setting", Assert.Throws<ClusterStartException>(() => akka.WithChatRooms()).Message, StringComparison.Ordinal);
-        Assert.StartsWith("Cluster:Node:Link is ignored", Assert.Single(ClusterNode.Of(akka).Doubts), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Cluster:Limts is no setting",
+            Assert.Throws<ClusterStartException>(() => akka.WithChatRooms()).Message,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "Cluster:Node:Link is ignored",
+            Assert.Single(ClusterNode.Of(akka).Doubts),
+            StringComparison.Ordinal
+        );
     }
 
-    private static AkkaConfigurationBuilder Clustered() => new AkkaConfigurationBuilder(new ServiceCollection(), "shop").WithClustering();
+    private static AkkaConfigurationBuilder Clustered() =>
+        new AkkaConfigurationBuilder(new ServiceCollection(), "shop").WithClustering();
 
-    private static string DatabaseOf(AkkaConfigurationBuilder akka) => StoreLocation.Describe(ClusterNode.Of(akka).State.Store);
+    private static string DatabaseOf(AkkaConfigurationBuilder akka) =>
+        StoreLocation.Describe(ClusterNode.Of(akka).State.Store);
 }

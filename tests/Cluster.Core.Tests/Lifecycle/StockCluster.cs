@@ -28,22 +28,32 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
     /// <param name="isOwnSeed">It forms a cluster of its own.</param>
     /// <param name="hasServices">It calls <c>AddClusterServices</c>.</param>
     public async Task<IServiceProvider> StartAsync(
-        Action<AkkaConfigurationBuilder>? with, string role = "shop", bool isOwnSeed = false, bool hasServices = true)
+        Action<AkkaConfigurationBuilder>? with,
+        string role = "shop",
+        bool isOwnSeed = false,
+        bool hasServices = true
+    )
     {
         var port = TestPorts.Next();
-        if (_seed == 0) _seed = port;
+        if (_seed == 0)
+            _seed = port;
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes($"{port}", Log.Enqueue));
-        if (with is not null && hasServices) builder.Services.AddClusterServices();
+        if (with is not null && hasServices)
+            builder.Services.AddClusterServices();
         builder.Services.AddAkka("shop", akka =>
         {
-            akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel)
+            akka.ConfigureLoggers(loggers =>
+                    loggers.ClearLoggers().AddLoggerFactory().LogLevel = Akka.Event.LogLevel.WarningLevel
+                )
                 .WithRemoting("127.0.0.1", port)
-                .WithClustering(new Akka.Cluster.Hosting.ClusterOptions
-                {
-                    SeedNodes = [$"akka.tcp://shop@127.0.0.1:{(isOwnSeed ? port : _seed)}"],
-                    Roles = [role],
-                })
+                .WithClustering(
+                    new Akka.Cluster.Hosting.ClusterOptions
+                    {
+                        SeedNodes = [$"akka.tcp://shop@127.0.0.1:{(isOwnSeed ? port : _seed)}"],
+                        Roles = [role],
+                    }
+                )
                 .WithSqlPersistence($"Data Source={File}", LinqToDB.ProviderName.SQLiteMS);
             with?.Invoke(akka);
         });
@@ -53,13 +63,23 @@ internal sealed class StockCluster(ITestOutputHelper output) : IAsyncDisposable
         return host.Services;
     }
 
-    public static Task ReadyAsync(params IServiceProvider[] nodes) => Task.WhenAll(nodes.Select(node => TestCluster.UntilAsync(
-        "the node is ready", () => node.GetRequiredService<IGatewayNode>().Readiness, readiness => readiness.IsReady)));
+    public static Task ReadyAsync(params IServiceProvider[] nodes) =>
+        Task.WhenAll(
+            nodes.Select(node =>
+                TestCluster.UntilAsync(
+                    "the node is ready",
+                    () => node.GetRequiredService<IGatewayNode>().Readiness,
+                    readiness => readiness.IsReady
+                )
+            )
+        );
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var line in Log) output.WriteLine(line);
-        await Task.WhenAll(_hosts.Select(host => host.StopAsync())).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var line in Log)
+            output.WriteLine(line);
+        await Task.WhenAll(_hosts.Select(host => host.StopAsync()))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _hosts.ForEach(host => host.Dispose());
         _folder.Remove();
     }

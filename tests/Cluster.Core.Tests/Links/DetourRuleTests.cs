@@ -17,7 +17,12 @@ public sealed class DetourRuleTests
     public void Whom_ann_asks_to_pass_her_on(string rows, string broken, int turn, string asked)
     {
         var snapshot = Rows.Of(rows);
-        var helpers = DetourRule.Helpers(snapshot, snapshot.Find("ann").Id, [.. broken.Split(' ').Select(name => snapshot.Find(name).Id)], turn);
+        var helpers = DetourRule.Helpers(
+            snapshot,
+            snapshot.Find("ann").Id,
+            [.. broken.Split(' ').Select(name => snapshot.Find(name).Id)],
+            turn
+        );
         Assert.Equal(asked, string.Join(' ', helpers.Select(row => row.Name)));
     }
 }

@@ -30,8 +30,11 @@ public sealed class LinkTransportTests : IAsyncLifetime
     [InlineData(true, true, "localhost")]
     [InlineData(true, false, "127.0.0.1")]
     [InlineData(false, true, "localhost")]
-    public async Task Messages_small_and_large_go_there_and_back_also_with_the_transport_of_Akka(bool callerIsOurs, bool calledIsOurs, string host) =>
-        await Start(callerIsOurs, host).EchoesAsync(Start(calledIsOurs, host));
+    public async Task Messages_small_and_large_go_there_and_back_also_with_the_transport_of_Akka(
+        bool callerIsOurs,
+        bool calledIsOurs,
+        string host
+    ) => await Start(callerIsOurs, host).EchoesAsync(Start(calledIsOurs, host));
 
     [Fact]
     public async Task A_node_in_the_middle_passes_on_to_members_alone_and_only_while_it_lives()
@@ -45,8 +48,11 @@ public sealed class LinkTransportTests : IAsyncLifetime
         Assert.True(Assert.Single(ann.Transport.Links).IsDetour);
 
         await carl.System.Terminate();
-        await TestCluster.UntilAsync("both ends have lost the link",
-            () => ann.Transport.Links.Concat(bob.Transport.Links), found => !found.Any());
+        await TestCluster.UntilAsync(
+            "both ends have lost the link",
+            () => ann.Transport.Links.Concat(bob.Transport.Links),
+            found => !found.Any()
+        );
     }
 
     [Fact]
@@ -81,7 +87,11 @@ public sealed class LinkTransportTests : IAsyncLifetime
         async Task WatchAsync(string name)
         {
             bob.System.ActorOf(Props.Empty, name);
-            Assert.True(await (await ann.System.ActorSelection($"{bob.Address}/user/{name}").ResolveOne(Patience)).GracefulStop(Patience));
+            Assert.True(
+                await (await ann.System.ActorSelection($"{bob.Address}/user/{name}").ResolveOne(Patience)).GracefulStop(
+                    Patience
+                )
+            );
         }
     }
 
@@ -98,8 +108,14 @@ public sealed class LinkTransportTests : IAsyncLifetime
         await bob.EchoesAsync(ann);
         ann.Ways.Straighten(bob.Address);
 
-        await Assert.ThrowsAsync<TimeoutException>(() => TestCluster.UntilAsync("a second link",
-            () => ann.Transport.Links, found => found.Any(l => l.IsDialled), TimeSpan.FromSeconds(1)));
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            TestCluster.UntilAsync(
+                "a second link",
+                () => ann.Transport.Links,
+                found => found.Any(l => l.IsDialled),
+                TimeSpan.FromSeconds(1)
+            )
+        );
         await ann.EchoesAsync(bob);
     }
 
@@ -140,7 +156,9 @@ public sealed class LinkTransportTests : IAsyncLifetime
 
     [Fact]
     public async Task Nobody_dials_a_node_of_another_secret() =>
-        await Assert.ThrowsAsync<InvalidAssociationException>(() => Start().Transport.Associate(Start(secret: new(["another", "ours"])).Address));
+        await Assert.ThrowsAsync<InvalidAssociationException>(() =>
+            Start().Transport.Associate(Start(secret: new(["another", "ours"])).Address)
+        );
 
     [Fact]
     public async Task A_link_that_nobody_reads_takes_no_more_and_can_be_ended()
@@ -149,7 +167,10 @@ public sealed class LinkTransportTests : IAsyncLifetime
         deaf.Start();
         var ann = Start();
         var dialled = ann.Transport.Associate(ann.Address.WithPort(((IPEndPoint)deaf.LocalEndpoint).Port));
-        using var unread = await new Connector(Ours, 100, AddressFamily.InterNetwork).AcceptAsync(await deaf.AcceptSocketAsync(), default);
+        using var unread = await new Connector(Ours, 100, AddressFamily.InterNetwork).AcceptAsync(
+            await deaf.AcceptSocketAsync(),
+            default
+        );
         var (link, megabyte) = ((Link)await dialled, ByteString.CopyFrom(new byte[1 << 20]));
 
         Assert.InRange(Enumerable.Range(0, 1_000).Count(_ => link.Write(megabyte)), Link.UnsentBytesMax >> 20, 100);
@@ -163,10 +184,20 @@ public sealed class LinkTransportTests : IAsyncLifetime
         var config = $$"""
             akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = remote, remote.retry-gate-closed-for = 100ms }
             akka.remote.dot-netty.tcp { hostname = "{{host}}", port = 0, enable-ssl = true, maximum-frame-size = 4MiB, connection-timeout = 60s }
-            {{(isOurs ? $"akka.remote.dot-netty.tcp.transport-class = \"{typeof(LinkTransport).AssemblyQualifiedName}\"" : "")}}
+            {{(
+                isOurs
+                    ? $"akka.remote.dot-netty.tcp.transport-class = \"{typeof(LinkTransport).AssemblyQualifiedName}\""
+                    : ""
+            )}}
             """;
-        var tls = new DotNettySslSetup(Ours.Certificate, suppressValidation: false, requireMutualAuthentication: true, (shown, _, _, _, _) => Ours.IsOurs(shown));
-        var system = (ExtendedActorSystem)ActorSystem.Create("links", BootstrapSetup.Create().WithConfig(config).And(ways).And(tls));
+        var tls = new DotNettySslSetup(
+            Ours.Certificate,
+            suppressValidation: false,
+            requireMutualAuthentication: true,
+            (shown, _, _, _, _) => Ours.IsOurs(shown)
+        );
+        var system = (ExtendedActorSystem)
+            ActorSystem.Create("links", BootstrapSetup.Create().WithConfig(config).And(ways).And(tls));
         _systems.Add(system);
         system.ActorOf(Props.Create<SimpleEchoActor>(), "echo");
         return new End(system, ways);
@@ -176,16 +207,31 @@ public sealed class LinkTransportTests : IAsyncLifetime
     {
         public Address Address => System.Provider.DefaultAddress;
 
-        public Incarnation Incarnation => new() { Id = Address.Port!.Value, Name = "any", Address = $"{Address}", Uid = 0, State = IncarnationState.Up };
+        public Incarnation Incarnation =>
+            new()
+            {
+                Id = Address.Port!.Value,
+                Name = "any",
+                Address = $"{Address}",
+                Uid = 0,
+                State = IncarnationState.Up,
+            };
 
         public LinkTransport Transport => Ways.Transport!;
 
-        public Task EchoesAsync(End other) => Task.WhenAll(Enumerable.Range(0, 22).Select(async power =>
-        {
-            var sent = new byte[1 << power];
-            new Random(power).NextBytes(sent);
-            var back = await System.ActorSelection($"{other.Address}/user/echo").Ask<byte[]>(sent, Patience);
-            Assert.True(sent.SequenceEqual(back));
-        }));
+        public Task EchoesAsync(End other) =>
+            Task.WhenAll(
+                Enumerable
+                    .Range(0, 22)
+                    .Select(async power =>
+                    {
+                        var sent = new byte[1 << power];
+                        new Random(power).NextBytes(sent);
+                        var back = await System
+                            .ActorSelection($"{other.Address}/user/echo")
+                            .Ask<byte[]>(sent, Patience);
+                        Assert.True(sent.SequenceEqual(back));
+                    })
+            );
     }
 }

@@ -5,12 +5,22 @@ namespace ActorCluster.Tests.Media;
 public sealed class CandidatesTests
 {
     [Theory]
-    [InlineData("candidate:1 1 udp 2113937151 192.0.2.1 50000 typ host generation 0 ufrag a+b network-cost 999", "candidate:1 1 udp 2113937151 192.0.2.1 50000 typ host")]
+    [InlineData(
+        "candidate:1 1 udp 2113937151 192.0.2.1 50000 typ host generation 0 ufrag a+b network-cost 999",
+        "candidate:1 1 udp 2113937151 192.0.2.1 50000 typ host"
+    )]
     [InlineData("candidate:1 1 UDP 5 10.0.0.7 1024 typ host", "candidate:1 1 udp 5 10.0.0.7 1024 typ host")]
-    [InlineData("candidate:842163049 1 udp 1677729535 203.0.113.9 50000 typ srflx raddr 192.168.1.4 rport 50000", "candidate:842163049 1 udp 1677729535 203.0.113.9 50000 typ srflx raddr 0.0.0.0 rport 9")]
-    [InlineData("candidate:1 1 udp 5 2001:db8::1 50000 typ relay raddr :: rport 9", "candidate:1 1 udp 5 2001:db8::1 50000 typ relay raddr :: rport 9")]
+    [InlineData(
+        "candidate:842163049 1 udp 1677729535 203.0.113.9 50000 typ srflx raddr 192.168.1.4 rport 50000",
+        "candidate:842163049 1 udp 1677729535 203.0.113.9 50000 typ srflx raddr 0.0.0.0 rport 9"
+    )]
+    [InlineData(
+        "candidate:1 1 udp 5 2001:db8::1 50000 typ relay raddr :: rport 9",
+        "candidate:1 1 udp 5 2001:db8::1 50000 typ relay raddr :: rport 9"
+    )]
     [InlineData("candidate:1 1 udp 5 ::ffff:192.0.2.1 50000 typ host", "candidate:1 1 udp 5 192.0.2.1 50000 typ host")]
-    public void What_can_be_reached_is_said_in_words_of_our_own(string candidate, string rewritten) => Assert.Equal(rewritten, new Candidates(takesLoopback: false).Take(candidate));
+    public void What_can_be_reached_is_said_in_words_of_our_own(string candidate, string rewritten) =>
+        Assert.Equal(rewritten, new Candidates(takesLoopback: false).Take(candidate));
 
     [Theory]
     [InlineData("candidate:1 1 udp 5 127.0.0.1 50000 typ host")]
@@ -38,17 +48,24 @@ public sealed class CandidatesTests
     [InlineData("a=candidate:1 1 udp 5 192.0.2.1 50000 typ host")]
     [InlineData("candidate:1")]
     [InlineData("")]
-    public void What_the_server_has_no_business_with_is_left_out(string candidate) => Assert.Null(new Candidates(takesLoopback: false).Take(candidate));
+    public void What_the_server_has_no_business_with_is_left_out(string candidate) =>
+        Assert.Null(new Candidates(takesLoopback: false).Take(candidate));
 
     [Fact]
     public void Loopback_is_taken_where_the_server_is_there_too() =>
-        Assert.Equal("candidate:1 1 udp 5 127.9.9.1 50000 typ host", new Candidates(takesLoopback: true).Take("candidate:1 1 udp 5 127.9.9.1 50000 typ host"));
+        Assert.Equal(
+            "candidate:1 1 udp 5 127.9.9.1 50000 typ host",
+            new Candidates(takesLoopback: true).Take("candidate:1 1 udp 5 127.9.9.1 50000 typ host")
+        );
 
     [Fact]
     public void A_person_may_name_twenty_and_each_as_often_as_he_likes()
     {
         var candidates = new Candidates(takesLoopback: false);
-        var taken = Enumerable.Range(0, 40).Select(i => candidates.Take($"candidate:1 1 udp 5 192.0.2.1 {50000 + i} typ host")).ToList();
+        var taken = Enumerable
+            .Range(0, 40)
+            .Select(i => candidates.Take($"candidate:1 1 udp 5 192.0.2.1 {50000 + i} typ host"))
+            .ToList();
 
         Assert.Equal(20, taken.Count(t => t is not null));
         Assert.NotNull(candidates.Take("candidate:1 1 udp 5 192.0.2.1 50019 typ host"));

@@ -13,7 +13,10 @@ public sealed class MediaOptionsTests
     [InlineData("10.8.0.2", "40001-40002", "give three ports or more")]
     [InlineData("10.8.0.2", "39000-44000", "overlaps Cluster:Media:UdpPorts")]
     public void A_wrong_setting_of_relays_is_named(string address, string ports, string fault) =>
-        Assert.Contains(fault, Assert.Single(MediaOptionsValidator.Faults(new() { RelayAddress = address, RelayPorts = ports })));
+        Assert.Contains(
+            fault,
+            Assert.Single(MediaOptionsValidator.Faults(new() { RelayAddress = address, RelayPorts = ports }))
+        );
 
     [Theory]
     [InlineData("20000-40000", true)]
@@ -23,7 +26,8 @@ public sealed class MediaOptionsTests
     [InlineData("2000-1000", false)]
     [InlineData("20000-70000", false)]
     [InlineData("20000-30000\"", false)]
-    public void Ports_are_two_high_ones(string ports, bool isGood) => Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { UdpPorts = ports }).Any());
+    public void Ports_are_two_high_ones(string ports, bool isGood) =>
+        Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { UdpPorts = ports }).Any());
 
     [Theory]
     [InlineData("203.0.113.7", true)]
@@ -33,19 +37,31 @@ public sealed class MediaOptionsTests
     [InlineData("0.0.0.0", false)]
     [InlineData("7", false)]
     [InlineData("media.example.com", false)]
-    public void An_address_is_one_that_media_can_reach(string address, bool isGood) => Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { PublicAddress = address }).Any());
+    public void An_address_is_one_that_media_can_reach(string address, bool isGood) =>
+        Assert.Equal(isGood, !MediaOptionsValidator.Faults(new() { PublicAddress = address }).Any());
 
     [Fact]
     public void Each_fault_names_key_value_and_mend()
     {
-        var faults = MediaOptionsValidator.Faults(new() { Janus = "janus", Sockets = "/run/janus", IceServers = "turn:a.example.com, http://b" }).ToList();
+        var faults = MediaOptionsValidator
+            .Faults(
+                new()
+                {
+                    Janus = "janus",
+                    Sockets = "/run/janus",
+                    IceServers = "turn:a.example.com, http://b",
+                }
+            )
+            .ToList();
 
         Assert.Equal(
-        [
-            "Cluster:Media has both Janus (janus) and Sockets (/run/janus); a node has one media server. Remove one.",
-            "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has as api_secret, admin_secret and admin_key.",
-            "Cluster:Media:IceServers has 'http://b'; give stun: or turn: and a host, for example turn:turn.example.com:3478.",
-            "Cluster:Media:TurnSecret is empty; give the secret that the TURN servers of Cluster:Media:IceServers have (coturn: static-auth-secret).",
-        ], faults);
+            [
+                "Cluster:Media has both Janus (janus) and Sockets (/run/janus); a node has one media server. Remove one.",
+                "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has as api_secret, admin_secret and admin_key.",
+                "Cluster:Media:IceServers has 'http://b'; give stun: or turn: and a host, for example turn:turn.example.com:3478.",
+                "Cluster:Media:TurnSecret is empty; give the secret that the TURN servers of Cluster:Media:IceServers have (coturn: static-auth-secret).",
+            ],
+            faults
+        );
     }
 }

@@ -13,7 +13,11 @@ public sealed class ClusterSecretTests
     [InlineData("old,new", "new,old", true)]
     [InlineData("new,old", "new", true)]
     [InlineData("old", "new,old", false)]
-    public void Two_nodes_take_each_other_exactly_if_each_knows_what_the_other_shows(string one, string other, bool areOurs)
+    public void Two_nodes_take_each_other_exactly_if_each_knows_what_the_other_shows(
+        string one,
+        string other,
+        bool areOurs
+    )
     {
         var (a, b) = (Of(one), Of(other));
         Assert.Equal(areOurs, a.IsOurs(b.Certificate) && b.IsOurs(a.Certificate));
@@ -22,7 +26,14 @@ public sealed class ClusterSecretTests
     [Fact]
     public void The_same_secret_makes_the_same_key_everywhere() =>
         // Changed, nodes of two releases would refuse each other.
-        Assert.Equal("61818c315a06dbc3725be06956d43028f9d832830", Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(Of("actorcluster").Certificate.PublicKey.ExportSubjectPublicKeyInfo()))[..41]);
+        Assert.Equal(
+            "61818c315a06dbc3725be06956d43028f9d832830",
+            Convert.ToHexStringLower(
+                System.Security.Cryptography.SHA256.HashData(
+                    Of("actorcluster").Certificate.PublicKey.ExportSubjectPublicKeyInfo()
+                )
+            )[..41]
+        );
 
     [Fact]
     public void A_mark_is_the_same_for_the_same_secret_alone()

@@ -14,7 +14,10 @@ public sealed class CopyTests(ITestOutputHelper output)
     public async Task With_the_clusters_secret_it_is_refused_and_with_another_it_stays_alone_and_warns()
     {
         using var server = new PostgresServer();
-        await using var net = new TestNet(output) { Settings = (name, options) => options.Secret = name == "carl" ? "a secret of its own" : options.Secret };
+        await using var net = new TestNet(output)
+        {
+            Settings = (name, options) => options.Secret = name == "carl" ? "a secret of its own" : options.Secret,
+        };
         var ann = net.Start("ann", server.ConnectionString);
         await ann.ServesWithAsync();
         await net.JoinRoomsAsync(ann);
@@ -24,12 +27,17 @@ public sealed class CopyTests(ITestOutputHelper output)
             server.Copy(database);
         }
 
-        var (bob, carl) = (net.Start("bob", $"{server.ConnectionString};Database=one"), net.Start("carl", $"{server.ConnectionString};Database=two"));
+        var (bob, carl) = (
+            net.Start("bob", $"{server.ConnectionString};Database=one"),
+            net.Start("carl", $"{server.ConnectionString};Database=two")
+        );
 
         Assert.Equal(ExitCodes.StoreMismatch, await bob.Ended.WaitAsync(TimeSpan.FromSeconds(30)));
         await net.NotedAsync("This node's database is a copy: ann runs at");
         await carl.ServesWithAsync();
-        Assert.Contains(carl.Status.Findings, finding => finding.Text.StartsWith("The database is a copy", StringComparison.Ordinal));
+        Assert.Contains(carl.Status.Findings, finding =>
+            finding.Text.StartsWith("The database is a copy", StringComparison.Ordinal)
+        );
         await net.SayInRoomsAsync(ann);
         Assert.Equal(["ann"], ann.Status.Members.Select(member => member.Name));
     }
@@ -60,7 +68,9 @@ public sealed class CopyTests(ITestOutputHelper output)
         var bob = net.Start("bob", CopyOf(net, ann));
 
         await bob.ServesWithAsync();
-        Assert.Contains(bob.Status.Findings, finding => finding.Text.Contains("these are two clusters", StringComparison.Ordinal));
+        Assert.Contains(bob.Status.Findings, finding =>
+            finding.Text.Contains("these are two clusters", StringComparison.Ordinal)
+        );
     }
 
     private static string CopyOf(TestNet net, TestNode node)

@@ -16,15 +16,33 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         using var cable = new StoreCable(PortOf(server.ConnectionString));
-        await using var net = new TestNet(output) { Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) } };
-        TestNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString), net.Start("carl", Through(cable, server))];
+        await using var net = new TestNet(output)
+        {
+            Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) },
+        };
+        TestNode[] nodes =
+        [
+            net.Start("ann", server.ConnectionString),
+            net.Start("bob", server.ConnectionString),
+            net.Start("carl", Through(cable, server)),
+        ];
         await TestNet.ServeAsync(nodes);
         await net.JoinRoomsAsync(nodes[0]);
 
         cable.Pull();
-        await TestNet.UntilAsync("carl is out", () => nodes[0].Node.Membership!.Snapshot.Members.Count(), found => found == 2, Patience);
+        await TestNet.UntilAsync(
+            "carl is out",
+            () => nodes[0].Node.Membership!.Snapshot.Members.Count(),
+            found => found == 2,
+            Patience
+        );
         await net.SayInRoomsAsync(nodes[0]);
-        await TestNet.UntilAsync("carl has found out without the store", () => nodes[2].Lives, found => found == 2, Patience);
+        await TestNet.UntilAsync(
+            "carl has found out without the store",
+            () => nodes[2].Lives,
+            found => found == 2,
+            Patience
+        );
         cable.Plug();
         await TestNet.ServeAsync(nodes);
 
@@ -37,14 +55,21 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
     public async Task Where_everybody_loses_the_store_nobody_goes()
     {
         using var server = new PostgresServer();
-        await using var net = new TestNet(output) { Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) } };
+        await using var net = new TestNet(output)
+        {
+            Times = times => times with { SilentAfter = TimeSpan.FromSeconds(3) },
+        };
         TestNode[] nodes = [net.Start("ann", server.ConnectionString), net.Start("bob", server.ConnectionString)];
         await TestNet.ServeAsync(nodes);
         await net.JoinRoomsAsync(nodes[0]);
 
         server.Stop();
-        await TestNet.UntilAsync("both miss the store",
-            () => nodes.Select(n => n.Node.Membership!.StoreFault), found => !found.Contains(null), Patience);
+        await TestNet.UntilAsync(
+            "both miss the store",
+            () => nodes.Select(n => n.Node.Membership!.StoreFault),
+            found => !found.Contains(null),
+            Patience
+        );
         server.Start();
         await TestNet.ServeAsync(nodes);
 
@@ -65,7 +90,15 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
         await ann.ServesWithAsync();
         await ann.Rooms.JoinAsync("raku", "eve");
         first.Execute("SELECT pg_switch_wal()");
-        await TestNet.UntilAsync("the standby has it", () => Equals(second.Execute("SELECT count(*) FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'"), 1L), Patience);
+        await TestNet.UntilAsync(
+            "the standby has it",
+            () =>
+                Equals(
+                    second.Execute("SELECT count(*) FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'"),
+                    1L
+                ),
+            Patience
+        );
         second.Stop();
         var once = Guid.NewGuid();
         Assert.Equal(2, (await ann.Rooms.SayAsync("raku", "eve", "lost", once)).Seq);
@@ -87,5 +120,6 @@ public sealed class DatabaseUnavailableTests(ITestOutputHelper output)
 
     private static int PortOf(string server) => new NpgsqlConnectionStringBuilder(server).Port;
 
-    private static string Through(StoreCable cable, PostgresServer server) => new NpgsqlConnectionStringBuilder(server.ConnectionString) { Port = cable.Port }.ConnectionString;
+    private static string Through(StoreCable cable, PostgresServer server) =>
+        new NpgsqlConnectionStringBuilder(server.ConnectionString) { Port = cable.Port }.ConnectionString;
 }

@@ -18,21 +18,41 @@ public sealed class DrainsTests(ITestOutputHelper output)
     {
         var net = new TestNet(output)
         {
-            With = akka => akka.WithPlacedShardRegion<Echo>("echo", (_, _, _) => _ => Props.Create<Echo>(), HashCodeMessageExtractor.Create(20, message => message as string), new ShardOptions()),
+            With = akka =>
+                akka.WithPlacedShardRegion<Echo>(
+                    "echo",
+                    (_, _, _) => _ => Props.Create<Echo>(),
+                    HashCodeMessageExtractor.Create(20, message => message as string),
+                    new ShardOptions()
+                ),
         };
         await using (net)
         {
             var nodes = await net.StartInOrderAsync("ann", "bob");
             var (ann, bob) = (nodes[0], nodes[1]);
             await net.JoinRoomsAsync(ann);
-            foreach (var word in Enumerable.Range(0, 30).Select(i => $"word {i}")) Assert.Equal(word, await ann.Region<Echo>().Ask<string>(word, Patience));
-            await TestNet.UntilAsync("bob has rooms and words",
-                () => (Has(bob, "room"), Has(bob, "echo")), found => found == (true, true), Patience);
+            foreach (var word in Enumerable.Range(0, 30).Select(i => $"word {i}"))
+                Assert.Equal(word, await ann.Region<Echo>().Ask<string>(word, Patience));
+            await TestNet.UntilAsync(
+                "bob has rooms and words",
+                () => (Has(bob, "room"), Has(bob, "echo")),
+                found => found == (true, true),
+                Patience
+            );
 
-            Assert.Contains("members are ann, bob.", (await ann.Get<IDrains>().DrainAsync("carl")).Reason, StringComparison.Ordinal);
+            Assert.Contains(
+                "members are ann, bob.",
+                (await ann.Get<IDrains>().DrainAsync("carl")).Reason,
+                StringComparison.Ordinal
+            );
             Assert.Equal(new DrainAnswer(true, ""), await ann.Get<IDrains>().DrainAsync("bob"));
-            Assert.Contains("No other node would be left", (await bob.Get<IDrains>().DrainAsync("ann")).Reason, StringComparison.Ordinal);
-            while (Has(bob, "room") || Has(bob, "echo") || Has(bob, "presence")) await net.SayInRoomsAsync(bob);
+            Assert.Contains(
+                "No other node would be left",
+                (await bob.Get<IDrains>().DrainAsync("ann")).Reason,
+                StringComparison.Ordinal
+            );
+            while (Has(bob, "room") || Has(bob, "echo") || Has(bob, "presence"))
+                await net.SayInRoomsAsync(bob);
             await net.SayInRoomsAsync(bob);
 
             Assert.True((await bob.Get<IDrains>().TakeBackAsync("bob")).Done);
@@ -40,7 +60,11 @@ public sealed class DrainsTests(ITestOutputHelper output)
             await net.SayInRoomsAsync(ann);
         }
 
-        static bool Has(TestNode node, string type) => node.Features.Get<DiagnosticsFeature>().Shards!.Latest().Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
+        static bool Has(TestNode node, string type) =>
+            node
+                .Features.Get<DiagnosticsFeature>()
+                .Shards!.Latest()
+                .Shards.Any(s => s.Type == type && s.Count > 0 && s.Node.Port == node.Port);
     }
 
     private sealed class Echo : ReceiveActor

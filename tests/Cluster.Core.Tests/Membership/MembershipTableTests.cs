@@ -22,7 +22,8 @@ public abstract class MembershipTableTests : IAsyncLifetime
 
     public virtual async Task DisposeAsync()
     {
-        foreach (var (_, table) in _open) await table.DisposeAsync();
+        foreach (var (_, table) in _open)
+            await table.DisposeAsync();
     }
 
     [Fact]
@@ -31,13 +32,18 @@ public abstract class MembershipTableTests : IAsyncLifetime
         await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => PrepareAsync()));
         var incarnations = await Task.WhenAll(Enumerable.Range(0, 12).Select(i => RegisterAsync($"node{i}")));
 
-        var founded = await Task.WhenAll(incarnations.Select((row, i) => UntilAnsweredAsync(() => row.Table.BootstrapAsync($"cluster{i}", "", Mark))));
+        var founded = await Task.WhenAll(
+            incarnations.Select((row, i) => UntilAnsweredAsync(() => row.Table.BootstrapAsync($"cluster{i}", "", Mark)))
+        );
 
         Assert.Single(founded, yes => yes);
         var founder = Array.IndexOf(founded, true);
         var rows = await incarnations[0].Table.HeartbeatAsync();
         Assert.Equal($"cluster{founder}", rows.Cluster);
-        Assert.Equal($"node{founder}", Assert.Single(rows.Incarnations, row => row.State == IncarnationState.Bootstrapping).Name);
+        Assert.Equal(
+            $"node{founder}",
+            Assert.Single(rows.Incarnations, row => row.State == IncarnationState.Bootstrapping).Name
+        );
     }
 
     [Fact]
@@ -104,11 +110,17 @@ public abstract class MembershipTableTests : IAsyncLifetime
 
         bool[] said;
         var since = Stopwatch.StartNew();
-        do said = await Task.WhenAll(new[] { ann, carl }.Select(row => UntilAnsweredAsync(() => row.Table.DownAsync(dead, DownReason.Crashed)))); // The server takes a moment to see that the session is gone.
+        do said = await Task.WhenAll(
+            new[] { ann, carl }.Select(row => UntilAnsweredAsync(() => row.Table.DownAsync(dead, DownReason.Crashed)))
+        ); // The server takes a moment to see that the session is gone.
         while (!said.Contains(true) && since.Elapsed < TimeSpan.FromSeconds(10));
 
         Assert.Single(said, yes => yes);
-        Assert.StartsWith("its process has ended, says ", (await SeenAsync(ann, bob)).DownReason, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "its process has ended, says ",
+            (await SeenAsync(ann, bob)).DownReason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -131,12 +143,17 @@ public abstract class MembershipTableTests : IAsyncLifetime
     public async Task Of_two_sides_of_a_cut_one_stays_whole()
     {
         var (ann, bob, carl) = await ThreeAsync();
-        var (rowOfAnn, rowOfBob, rowOfCarl) = (await SeenAsync(ann, ann), await SeenAsync(ann, bob), await SeenAsync(ann, carl));
+        var (rowOfAnn, rowOfBob, rowOfCarl) = (
+            await SeenAsync(ann, ann),
+            await SeenAsync(ann, bob),
+            await SeenAsync(ann, carl)
+        );
 
         await Task.WhenAll(
             UntilAnsweredAsync(() => ann.Table.DownPartitionedAsync([rowOfBob, rowOfCarl])),
             UntilAnsweredAsync(() => bob.Table.DownPartitionedAsync([rowOfAnn])),
-            UntilAnsweredAsync(() => carl.Table.DownPartitionedAsync([rowOfAnn])));
+            UntilAnsweredAsync(() => carl.Table.DownPartitionedAsync([rowOfAnn]))
+        );
 
         var stays = (await ann.Table.HeartbeatAsync()).Members.Select(row => row.Name).Order().ToArray();
         Assert.Contains(string.Join(" ", stays), (string[])["ann", "bob carl"]);
@@ -150,7 +167,8 @@ public abstract class MembershipTableTests : IAsyncLifetime
 
         var said = await Task.WhenAll(
             UntilAnsweredAsync(() => ann.Table.DownAsync(rowOfBob, DownReason.Partitioned)),
-            UntilAnsweredAsync(() => bob.Table.DownAsync(rowOfAnn, DownReason.Partitioned)));
+            UntilAnsweredAsync(() => bob.Table.DownAsync(rowOfAnn, DownReason.Partitioned))
+        );
 
         Assert.Single(said, yes => yes);
         Assert.Equal(2, (await ann.Table.HeartbeatAsync()).Members.Count());
@@ -196,13 +214,28 @@ public abstract class MembershipTableTests : IAsyncLifetime
     private protected virtual Task LocksCountAsync() => Task.CompletedTask;
 
     private protected Task PrepareAsync() =>
-        ClusterSchema.PrepareAsync(Store, FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System), _ => { });
+        ClusterSchema.PrepareAsync(
+            Store,
+            FormerRoom.All(Store, _ => { }, NullLogger.Instance, TimeProvider.System),
+            _ => { }
+        );
 
     private protected async Task<(Incarnation Incarnation, MembershipTable Table)> RegisterAsync(string name)
     {
-        var incarnation = new Incarnation { Id = Interlocked.Increment(ref _last) + (Environment.TickCount64 << 20), Name = name, Address = $"akka.ssl.tcp://collab@{name}:8091", Uid = -7, Url = "http://a", Roles = "media,chat", Zone = "z1", Capacity = 1.5 };
+        var incarnation = new Incarnation
+        {
+            Id = Interlocked.Increment(ref _last) + (Environment.TickCount64 << 20),
+            Name = name,
+            Address = $"akka.ssl.tcp://collab@{name}:8091",
+            Uid = -7,
+            Url = "http://a",
+            Roles = "media,chat",
+            Zone = "z1",
+            Capacity = 1.5,
+        };
         var table = NewPlace();
-        lock (_open) _open.Add((incarnation, table));
+        lock (_open)
+            _open.Add((incarnation, table));
         await UntilAnsweredAsync(async () =>
         {
             await table.RegisterAsync(incarnation);
@@ -212,23 +245,34 @@ public abstract class MembershipTableTests : IAsyncLifetime
     }
 
     /// <summary>ann, who founded, bob and carl: all in.</summary>
-    private protected async Task<((Incarnation Incarnation, MembershipTable Table) Ann, (Incarnation Incarnation, MembershipTable Table) Bob, (Incarnation Incarnation, MembershipTable Table) Carl)> ThreeAsync()
+    private protected async Task<(
+        (Incarnation Incarnation, MembershipTable Table) Ann,
+        (Incarnation Incarnation, MembershipTable Table) Bob,
+        (Incarnation Incarnation, MembershipTable Table) Carl
+    )> ThreeAsync()
     {
         await PrepareAsync();
         var all = (Ann: await RegisterAsync("ann"), Bob: await RegisterAsync("bob"), Carl: await RegisterAsync("carl"));
         Assert.True(await all.Ann.Table.BootstrapAsync("c1", "", Mark));
-        foreach (var table in new[] { all.Ann.Table, all.Bob.Table, all.Carl.Table }) Assert.True(await table.EnterAsync("c1", Mark));
+        foreach (var table in new[] { all.Ann.Table, all.Bob.Table, all.Carl.Table })
+            Assert.True(await table.EnterAsync("c1", Mark));
         return all;
     }
 
-    private protected static async Task<Incarnation> SeenAsync((Incarnation Incarnation, MembershipTable Table) by, (Incarnation Incarnation, MembershipTable Table) whom) => (await by.Table.HeartbeatAsync()).Find(whom.Incarnation.Id)!;
+    private protected static async Task<Incarnation> SeenAsync(
+        (Incarnation Incarnation, MembershipTable Table) by,
+        (Incarnation Incarnation, MembershipTable Table) whom
+    ) => (await by.Table.HeartbeatAsync()).Find(whom.Incarnation.Id)!;
 
     /// <summary>As the loop of a node does, which looks again when the store was busy.</summary>
     private protected static async Task<T> UntilAnsweredAsync<T>(Func<Task<T>> call)
     {
-        for (var since = Stopwatch.StartNew(); ;)
+        for (var since = Stopwatch.StartNew(); ; )
         {
-            try { return await call(); }
+            try
+            {
+                return await call();
+            }
             catch (StoreUnavailableException) when (since.Elapsed < TimeSpan.FromSeconds(20)) { }
         }
     }

@@ -50,5 +50,9 @@ public sealed class PeerMonitorTests
     }
 
     private void Look(int second, long pulse = 0, bool hears = true) =>
-        _watch.Observe(_rows.WithHeartbeat(pulse, _ => true), incarnation => hears || incarnation.Name == "ann", TimeSpan.FromSeconds(second));
+        _watch.Observe(
+            _rows.WithHeartbeat(pulse, _ => true),
+            incarnation => hears || incarnation.Name == "ann",
+            TimeSpan.FromSeconds(second)
+        );
 }

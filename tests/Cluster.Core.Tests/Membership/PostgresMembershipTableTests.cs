@@ -7,9 +7,14 @@ using Npgsql;
 namespace ActorCluster.Tests.Membership;
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresMembershipTableTests(PostgresServer server) : MembershipTableTests, IClassFixture<PostgresServer>
+public sealed class PostgresMembershipTableTests(PostgresServer server)
+    : MembershipTableTests,
+        IClassFixture<PostgresServer>
 {
-    private static readonly NodeTimes s_times = NodeTimes.Default with { LocksRetakenWithin = TimeSpan.FromSeconds(0.5) };
+    private static readonly NodeTimes s_times = NodeTimes.Default with
+    {
+        LocksRetakenWithin = TimeSpan.FromSeconds(0.5),
+    };
 
     private readonly string _schema = PostgresServer.NewSchema();
 
@@ -29,7 +34,8 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
         var back = Stopwatch.StartNew();
         Assert.False(await UntilAnsweredAsync(() => ann.Table.DownAsync(row, DownReason.Crashed))); // Bob's lock is free: he has not been there yet.
         await UntilAnsweredAsync(bob.Table.HeartbeatAsync);
-        while (!await ann.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Crashed)) Assert.True(back.Elapsed < TimeSpan.FromSeconds(5), "Carl's death is not proved.");
+        while (!await ann.Table.DownAsync(await SeenAsync(ann, carl), DownReason.Crashed))
+            Assert.True(back.Elapsed < TimeSpan.FromSeconds(5), "Carl's death is not proved.");
 
         Assert.True(back.Elapsed >= s_times.LocksRetakenWithin);
         Assert.False(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Crashed));
@@ -42,7 +48,8 @@ public sealed class PostgresMembershipTableTests(PostgresServer server) : Member
         await using var frozen = await Store.OpenAsync(SessionKind.Prompt);
         await using var transaction = await frozen.BeginAsync();
         await frozen.RunAsync(
-            $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Incarnation.Id}");
+            $"SELECT 1 FROM {Store.Table("ac_cluster")} FOR UPDATE; UPDATE {Store.Table("ac_life")} SET state = 'Out' WHERE id = {ann.Incarnation.Id}"
+        );
         var since = Stopwatch.StartNew();
 
         var row = await SeenAsync(bob, carl); // Heartbeats continue.

@@ -8,7 +8,8 @@ namespace ActorCluster.Tests.Membership;
 
 public sealed class ReachabilityProbeTests() : TestKit(Plain)
 {
-    private const string Plain = "akka { loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
+    private const string Plain =
+        "akka { loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }";
 
     [Fact]
     public async Task A_member_that_reads_nothing_on_a_connection_that_stands_is_dialled_anew()
@@ -18,8 +19,12 @@ public sealed class ReachabilityProbeTests() : TestKit(Plain)
         var daemon = starter.ActorSelection($"{member.Address}/system/cluster");
         await daemon.ResolveOne(TestCluster.Patience);
         // What Akka tells a reader when a second connection comes from the same system.
-        var stopReading = typeof(RemoteSettings).Assembly.GetType("Akka.Remote.EndpointWriter+StopReading", throwOnError: true)!;
-        Sys.ActorSelection("/system/endpointManager/*/endpointWriter/*").Tell(Activator.CreateInstance(stopReading, TestActor, TestActor));
+        var stopReading = typeof(RemoteSettings).Assembly.GetType(
+            "Akka.Remote.EndpointWriter+StopReading",
+            throwOnError: true
+        )!;
+        Sys.ActorSelection("/system/endpointManager/*/endpointWriter/*")
+            .Tell(Activator.CreateInstance(stopReading, TestActor, TestActor));
         await ExpectMsgAsync<object>(TestCluster.Patience);
         await Assert.ThrowsAsync<ActorNotFoundException>(() => daemon.ResolveOne(TimeSpan.FromSeconds(1)));
 

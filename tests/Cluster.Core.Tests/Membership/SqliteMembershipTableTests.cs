@@ -10,12 +10,14 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorcluster-meeting-");
 
-    private protected override StoreAddress Store => new(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")}", "");
+    private protected override StoreAddress Store =>
+        new(false, $"Data Source={Path.Combine(_folder.FullName, "store.db")}", "");
 
     public override async Task DisposeAsync()
     {
         await base.DisposeAsync();
-        using (var connection = new SqliteConnection(Store.ConnectionString)) SqliteConnection.ClearPool(connection);
+        using (var connection = new SqliteConnection(Store.ConnectionString))
+            SqliteConnection.ClearPool(connection);
         _folder.Remove();
     }
 
@@ -47,7 +49,10 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
             Assert.NotEqual(row.Heartbeat, (await SeenAsync(ann, bob)).Heartbeat);
             var since = Stopwatch.StartNew();
             await Assert.ThrowsAsync<StoreUnavailableException>(() => ann.Table.DownAsync(row, DownReason.Partitioned));
-            Assert.True(since.Elapsed < PeerMonitor.GapMax, $"It took {since.Elapsed}, in which this node did not pulse.");
+            Assert.True(
+                since.Elapsed < PeerMonitor.GapMax,
+                $"It took {since.Elapsed}, in which this node did not pulse."
+            );
         }
         Assert.True(await ann.Table.DownAsync(await SeenAsync(ann, bob), DownReason.Partitioned));
     }
@@ -57,30 +62,48 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
     public async Task Busy_writers_hold_up_no_decision()
     {
         var (ann, _, _) = await ThreeAsync();
-        foreach (var statement in JournalSchema.Statements(Store)) Execute(statement);
+        foreach (var statement in JournalSchema.Statements(Store))
+            Execute(statement);
         using var enough = new CancellationTokenSource();
-        using IStoreWriter one = new SqliteWriter(Store), other = new SqliteWriter(Store);
+        using IStoreWriter one = new SqliteWriter(Store),
+            other = new SqliteWriter(Store);
         var written = new long[16];
-        var writing = Task.WhenAll(Enumerable.Range(0, written.Length).Select(i => WriteAsync(i % 2 == 0 ? one : other, i)));
+        var writing = Task.WhenAll(
+            Enumerable.Range(0, written.Length).Select(i => WriteAsync(i % 2 == 0 ? one : other, i))
+        );
 
         // Counted in commits: a slow disk or a busy processor holds up writers and decisions alike.
         List<long> overtaken = [];
         for (var i = 0; i < 20; i++)
         {
             var before = Volatile.Read(ref written[0]) + 2;
-            await TestCluster.UntilAsync("the writers are busy", () => Volatile.Read(ref written[0]), count => count >= before);
+            await TestCluster.UntilAsync(
+                "the writers are busy",
+                () => Volatile.Read(ref written[0]),
+                count => count >= before
+            );
             before = Volatile.Read(ref written[0]);
             await ann.Table.DownPartitionedAsync([]);
             overtaken.Add(Volatile.Read(ref written[0]) - before);
         }
         await enough.CancelAsync();
         await writing;
-        Assert.True(overtaken.Average() < 8, $"One room committed so many times during each decision: {string.Join(' ', overtaken)}.");
+        Assert.True(
+            overtaken.Average() < 8,
+            $"One room committed so many times during each decision: {string.Join(' ', overtaken)}."
+        );
 
         async Task WriteAsync(IStoreWriter writer, int room)
         {
             for (; !enough.IsCancellationRequested; written[room]++)
-                await writer.WriteAsync(new EventsWork($"room-{room}", [new JournalEntry(written[room] + 1, 1, "m", new byte[200])], followsOn: true, default));
+                await writer.WriteAsync(
+                    new EventsWork(
+                        $"room-{room}",
+                        [new JournalEntry(written[room] + 1, 1, "m", new byte[200])],
+                        followsOn: true,
+                        default
+                    )
+                );
         }
     }
 
@@ -99,6 +122,7 @@ public sealed class SqliteMembershipTableTests : MembershipTableTests
     {
         var before = Directory.GetFiles(SqliteMembershipTable.FolderOf(Store));
         await table.DisposeAsync();
-        foreach (var file in before.Where(f => !File.Exists(f))) await File.WriteAllBytesAsync(file, new byte[8]); // Nobody cleans up after it.
+        foreach (var file in before.Where(f => !File.Exists(f)))
+            await File.WriteAllBytesAsync(file, new byte[8]); // Nobody cleans up after it.
     }
 }

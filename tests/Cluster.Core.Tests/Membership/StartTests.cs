@@ -22,14 +22,31 @@ public sealed class StartTests(ITestOutputHelper output)
     [InlineData("it was silent for too long", false)]
     public async Task A_node_that_ends_or_pauses_while_it_bootstraps_is_replaced(string why, bool ends)
     {
-        await using var net = new TestNet(output) { Times = times => times with { CrashCheckAfter = TimeSpan.FromSeconds(0.5), SilentAfter = TimeSpan.FromSeconds(3) } };
+        await using var net = new TestNet(output)
+        {
+            Times = times =>
+                times with
+                {
+                    CrashCheckAfter = TimeSpan.FromSeconds(0.5),
+                    SilentAfter = TimeSpan.FromSeconds(3),
+                },
+        };
         var ann = net.Start("ann");
         await ann.ServesWithAsync(); // It has made the tables.
         await ann.StopAsync();
         var place = new SqliteMembershipTable(new StoreAddress(false, $"Data Source={net.Store}", ""));
-        await place.RegisterAsync(new Incarnation { Id = 7, Name = "founder", Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}", Uid = 7 });
+        await place.RegisterAsync(
+            new Incarnation
+            {
+                Id = 7,
+                Name = "founder",
+                Address = $"akka.trttl.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}",
+                Uid = 7,
+            }
+        );
         Assert.True(await place.BootstrapAsync("c0", "", ""));
-        if (ends) await place.DisposeAsync();
+        if (ends)
+            await place.DisposeAsync();
 
         TestNode[] nodes = [net.Start("bob"), net.Start("carl")];
         await TestNet.ServeAsync(nodes);
@@ -48,7 +65,9 @@ public sealed class StartTests(ITestOutputHelper output)
         await using (var store = new SqliteConnection($"Data Source={net.Store}"))
         {
             await store.OpenAsync();
-            await ExecuteAsync("CREATE TRIGGER full BEFORE UPDATE ON ac_life WHEN NEW.state = 'Founding' BEGIN SELECT RAISE(ABORT, 'disk full'); END");
+            await ExecuteAsync(
+                "CREATE TRIGGER full BEFORE UPDATE ON ac_life WHEN NEW.state = 'Founding' BEGIN SELECT RAISE(ABORT, 'disk full'); END"
+            );
             ann = net.Start("ann");
             await net.NotedAsync("disk full");
             await ExecuteAsync("DROP TRIGGER full");
@@ -88,7 +107,8 @@ public sealed class StartTests(ITestOutputHelper output)
         Assert.Equal(78, await net.Start("ann").Ended.WaitAsync(TimeSpan.FromSeconds(20)));
         var file = Path.Combine(net.Folder, "ann", "store");
         await net.NotedAsync(
-            $"SQLite {net.Store} is not the database that this node has used before (SQLite {former}). Correct Cluster:Store; if the database was changed or recreated on purpose, delete {file}.");
+            $"SQLite {net.Store} is not the database that this node has used before (SQLite {former}). Correct Cluster:Store; if the database was changed or recreated on purpose, delete {file}."
+        );
         File.Delete(file);
         await net.Start("ann").ServesWithAsync();
     }

@@ -26,7 +26,14 @@ internal sealed class Inbox : IDisposable
         {
             while (await _http.GetContextAsync() is { Request: { Headers: var headers } request } context)
             {
-                Posts.Enqueue((headers["webhook-id"]!, headers["webhook-timestamp"]!, headers["webhook-signature"]!, await new StreamReader(request.InputStream).ReadToEndAsync()));
+                Posts.Enqueue(
+                    (
+                        headers["webhook-id"]!,
+                        headers["webhook-timestamp"]!,
+                        headers["webhook-signature"]!,
+                        await new StreamReader(request.InputStream).ReadToEndAsync()
+                    )
+                );
                 context.Response.Close();
             }
         });
@@ -46,8 +53,14 @@ internal sealed class Inbox : IDisposable
         var services = new ServiceProvider();
         services.Add(new Store(Mails));
         services.Add(new Filter());
-        var options = new SmtpServerOptionsBuilder().ServerName("localhost")
-            .Endpoint(at => (certificate is null ? at : at.Certificate(certificate)).Endpoint(new IPEndPoint(IPAddress.Loopback, _mailPort))).Build();
+        var options = new SmtpServerOptionsBuilder()
+            .ServerName("localhost")
+            .Endpoint(at =>
+                (certificate is null ? at : at.Certificate(certificate)).Endpoint(
+                    new IPEndPoint(IPAddress.Loopback, _mailPort)
+                )
+            )
+            .Build();
         _ = new SmtpServer.SmtpServer(options, services).StartAsync(_stop.Token);
     }
 
@@ -59,12 +72,22 @@ internal sealed class Inbox : IDisposable
 
     private sealed class Filter : MailboxFilter
     {
-        public override Task<bool> CanDeliverToAsync(ISessionContext context, IMailbox to, IMailbox from, CancellationToken cancellationToken) => Task.FromResult(to.User != "gone");
+        public override Task<bool> CanDeliverToAsync(
+            ISessionContext context,
+            IMailbox to,
+            IMailbox from,
+            CancellationToken cancellationToken
+        ) => Task.FromResult(to.User != "gone");
     }
 
     private sealed class Store(ConcurrentQueue<MimeMessage> mails) : MessageStore
     {
-        public override async Task<SmtpResponse> SaveAsync(ISessionContext context, IMessageTransaction transaction, ReadOnlySequence<byte> buffer, CancellationToken cancellationToken)
+        public override async Task<SmtpResponse> SaveAsync(
+            ISessionContext context,
+            IMessageTransaction transaction,
+            ReadOnlySequence<byte> buffer,
+            CancellationToken cancellationToken
+        )
         {
             mails.Enqueue(await MimeMessage.LoadAsync(new MemoryStream(buffer.ToArray()), cancellationToken));
             return SmtpResponse.Ok;

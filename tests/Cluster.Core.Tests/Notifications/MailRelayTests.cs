@@ -24,14 +24,25 @@ public sealed class MailRelayTests(ITestOutputHelper output)
             {
                 var root = Path.Combine(Directory.CreateDirectory(options.Data).FullName, "root.pem");
                 File.WriteAllText(root, (isItsAuthority ? authority : stranger).ExportCertificatePem());
-                options.Notify =
-                    new() { Gather = TimeSpan.FromSeconds(0.2), Mail = { To = "ops@example.com", Server = inbox.MailServer, Events = "in", RootCertificate = root } };
+                options.Notify = new()
+                {
+                    Gather = TimeSpan.FromSeconds(0.2),
+                    Mail =
+                    {
+                        To = "ops@example.com",
+                        Server = inbox.MailServer,
+                        Events = "in",
+                        RootCertificate = root,
+                    },
+                };
             },
         };
 
         var ann = (await net.StartInOrderAsync("ann"))[0];
 
-        await TestCluster.UntilAsync("a mail, or a warning", () => !inbox.Mails.IsEmpty || ann.Features.Stages.Warnings.Any(warning => warning is not null));
+        await TestCluster.UntilAsync("a mail, or a warning", () =>
+            !inbox.Mails.IsEmpty || ann.Features.Stages.Warnings.Any(warning => warning is not null)
+        );
         Assert.Equal(isItsAuthority, !inbox.Mails.IsEmpty);
     }
 
@@ -50,7 +61,12 @@ public sealed class MailRelayTests(ITestOutputHelper output)
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        using var signed = request.Create(authority, DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1), [1]);
+        using var signed = request.Create(
+            authority,
+            DateTimeOffset.UtcNow.AddDays(-1),
+            DateTimeOffset.UtcNow.AddDays(1),
+            [1]
+        );
         using var withKey = signed.CopyWithPrivateKey(key);
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pfx), null); // A server on Windows cannot use a key in memory.
     }

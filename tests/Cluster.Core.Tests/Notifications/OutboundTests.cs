@@ -10,10 +10,16 @@ namespace ActorCluster.Tests.Notifications;
 /// <summary>The attempts here are functions of the test, and open no socket.</summary>
 public sealed class OutboundTests
 {
-    private static readonly IPAddress[] s_addresses = [IPAddress.Parse("127.0.0.1"), IPAddress.Parse("127.0.0.2"), IPAddress.Parse("127.0.0.3")];
+    private static readonly IPAddress[] s_addresses =
+    [
+        IPAddress.Parse("127.0.0.1"),
+        IPAddress.Parse("127.0.0.2"),
+        IPAddress.Parse("127.0.0.3"),
+    ];
 
     [Fact]
-    public void Only_the_configured_timeout_limits_a_webhook() => Assert.Equal(Timeout.InfiniteTimeSpan, StandardWebhook.Http.Timeout);
+    public void Only_the_configured_timeout_limits_a_webhook() =>
+        Assert.Equal(Timeout.InfiniteTimeSpan, StandardWebhook.Http.Timeout);
 
     [Fact]
     public void A_busy_connection_is_replaced_within_a_minute()
@@ -24,18 +30,27 @@ public sealed class OutboundTests
     }
 
     [Fact]
-    public void The_families_of_addresses_take_turns() => Assert.Equal(
-        "::1 127.0.0.1 ::2 127.0.0.2 ::3",
-        string.Join(' ', AddressRace.Order("::1 ::2 ::3 127.0.0.1 127.0.0.2".Split(' ').Select(IPAddress.Parse))));
+    public void The_families_of_addresses_take_turns() =>
+        Assert.Equal(
+            "::1 127.0.0.1 ::2 127.0.0.2 ::3",
+            string.Join(' ', AddressRace.Order("::1 ::2 ::3 127.0.0.1 127.0.0.2".Split(' ').Select(IPAddress.Parse)))
+        );
 
     [Fact]
     public async Task A_silent_address_hides_no_other_and_is_closed_if_it_answers_late()
     {
         var silent = new TaskCompletionSource<MemoryStream>();
-        using MemoryStream late = new(), third = new();
-        var attempts = new Queue<Task<MemoryStream>>([silent.Task, Task.FromException<MemoryStream>(new SocketException()), Task.FromResult(third)]);
+        using MemoryStream late = new(),
+            third = new();
+        var attempts = new Queue<Task<MemoryStream>>([
+            silent.Task,
+            Task.FromException<MemoryStream>(new SocketException()),
+            Task.FromResult(third),
+        ]);
 
-        var winner = await AddressRace.RunAsync(s_addresses, (_, _) => attempts.Dequeue(), default).WaitAsync(TestCluster.Patience);
+        var winner = await AddressRace
+            .RunAsync(s_addresses, (_, _) => attempts.Dequeue(), default)
+            .WaitAsync(TestCluster.Patience);
         silent.SetResult(late);
 
         Assert.Same(third, winner);
@@ -48,8 +63,12 @@ public sealed class OutboundTests
     {
         var refused = new SocketException((int)SocketError.ConnectionRefused);
 
-        Assert.Same(refused, await Assert.ThrowsAsync<SocketException>(
-            () => AddressRace.RunAsync(s_addresses, (_, _) => Task.FromException<MemoryStream>(refused), default)));
+        Assert.Same(
+            refused,
+            await Assert.ThrowsAsync<SocketException>(() =>
+                AddressRace.RunAsync(s_addresses, (_, _) => Task.FromException<MemoryStream>(refused), default)
+            )
+        );
     }
 
     [Fact]
@@ -64,8 +83,13 @@ public sealed class OutboundTests
                 attempts.Enqueue(cancel);
                 return new TaskCompletionSource<MemoryStream>().Task;
             },
-            stop.Token);
-        await TestCluster.UntilAsync("all addresses are tried", () => attempts.Count, found => found == s_addresses.Length);
+            stop.Token
+        );
+        await TestCluster.UntilAsync(
+            "all addresses are tried",
+            () => attempts.Count,
+            found => found == s_addresses.Length
+        );
 
         await stop.CancelAsync();
 

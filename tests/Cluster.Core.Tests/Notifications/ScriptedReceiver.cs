@@ -26,7 +26,8 @@ internal sealed class ScriptedReceiver : IDisposable
         var request = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         while (await reader.ReadLineAsync(limit.Token) is { Length: > 0 } line)
         {
-            if (line.Split(": ", 2) is [var name, var value]) request[name] = value;
+            if (line.Split(": ", 2) is [var name, var value])
+                request[name] = value;
         }
         var body = new char[int.Parse(request["Content-Length"], CultureInfo.InvariantCulture)];
         await reader.ReadBlockAsync(body, limit.Token);

@@ -17,12 +17,17 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
 
     [Fact]
     public async Task A_request_names_its_sender() =>
-        Assert.Matches(@"^ActorCluster/\d+\.\d+\.\d+$", (await PostAsync(Secret, "{}")).GetValueOrDefault("User-Agent", ""));
+        Assert.Matches(
+            @"^ActorCluster/\d+\.\d+\.\d+$",
+            (await PostAsync(Secret, "{}")).GetValueOrDefault("User-Agent", "")
+        );
 
     [Fact]
-    public async Task The_signature_is_that_of_the_standards_example() => Assert.Equal(
-        "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
-        (await PostAsync("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", """{"test": 2432232314}"""))["webhook-signature"]);
+    public async Task The_signature_is_that_of_the_standards_example() =>
+        Assert.Equal(
+            "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
+            (await PostAsync("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", """{"test": 2432232314}"""))["webhook-signature"]
+        );
 
     [Theory]
     [InlineData("whsec_MDEyMzQ1Njc4OWFiY2RlZg", "30313233343536373839616263646566")]
@@ -35,26 +40,49 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
     {
         var request = await PostAsync(secret, """{"text":"Grüße 👋"}""");
 
-        var signed = Encoding.UTF8.GetBytes($"{request["webhook-id"]}.{request["webhook-timestamp"]}.{request["body"]}");
-        byte[][] keys = decoded is null ? [Encoding.UTF8.GetBytes(secret)] : [Encoding.UTF8.GetBytes(secret), Convert.FromHexString(decoded)];
-        Assert.Equal(keys.Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"), request["webhook-signature"].Split(' '));
+        var signed = Encoding.UTF8.GetBytes(
+            $"{request["webhook-id"]}.{request["webhook-timestamp"]}.{request["body"]}"
+        );
+        byte[][] keys = decoded is null
+            ? [Encoding.UTF8.GetBytes(secret)]
+            : [Encoding.UTF8.GetBytes(secret), Convert.FromHexString(decoded)];
+        Assert.Equal(
+            keys.Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"),
+            request["webhook-signature"].Split(' ')
+        );
     }
 
     [Theory]
     [InlineData("429 Too Many Requests|Retry-After: 120", "429. The next attempt waits 120 s for its Retry-After.")]
     [InlineData("503 Unavailable|retry-after:  1.5 ", "503. The next attempt waits 2 s for its Retry-After.")]
-    [InlineData("429 Too Many Requests|Retry-After: 9999999999", "429. The next attempt waits 3600 s for its Retry-After.")]
-    [InlineData("429 Too Many Requests|Retry-After: 7|Retry-After: 9", "429. The next attempt waits 9 s for its Retry-After.")]
-    [InlineData("503 Unavailable|Retry-After: Thu, 25 Feb 2021 15:03:10 GMT", "503. The next attempt waits 60 s for its Retry-After.")]
-    [InlineData("503 Unavailable|Retry-After: Thursday, 25-Feb-21 15:02:40 GMT", "503. The next attempt waits 30 s for its Retry-After.")]
+    [InlineData(
+        "429 Too Many Requests|Retry-After: 9999999999",
+        "429. The next attempt waits 3600 s for its Retry-After."
+    )]
+    [InlineData(
+        "429 Too Many Requests|Retry-After: 7|Retry-After: 9",
+        "429. The next attempt waits 9 s for its Retry-After."
+    )]
+    [InlineData(
+        "503 Unavailable|Retry-After: Thu, 25 Feb 2021 15:03:10 GMT",
+        "503. The next attempt waits 60 s for its Retry-After."
+    )]
+    [InlineData(
+        "503 Unavailable|Retry-After: Thursday, 25-Feb-21 15:02:40 GMT",
+        "503. The next attempt waits 30 s for its Retry-After."
+    )]
     [InlineData(
         "503 Unavailable|Date: Mon, 01 Jan 2001 08:00:00 GMT|Retry-After: Mon, 01 Jan 2001 08:00:45 GMT",
-        "503. The next attempt waits 45 s for its Retry-After.")]
+        "503. The next attempt waits 45 s for its Retry-After."
+    )]
     [InlineData("503 Unavailable|Retry-After: Mon, 01 Jan 2001 08:00:45 GMT", "503.")]
     [InlineData("429 Too Many Requests|Retry-After: -5", "429.")]
     [InlineData("429 Too Many Requests|Retry-After: NaN", "429.")]
     [InlineData("429 Too Many Requests|Retry-After:", "429.")]
-    [InlineData("410 Gone", "410. It is retried all the same; if the receiver is gone for good, remove it from the settings.")]
+    [InlineData(
+        "410 Gone",
+        "410. It is retried all the same; if the receiver is gone for good, remove it from the settings."
+    )]
     public async Task A_rejection_says_what_follows(string answer, string message)
     {
         var failure = await Assert.ThrowsAnyAsync<HttpRequestException>(() => PostAsync(Secret, "{}", answer));
@@ -74,8 +102,11 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
 
         await AssertWaitsAsync("429 Too Many Requests", "Retry-After: 600");
 
-        await TestNet.UntilAsync("ann warns",
-            () => node.Features.Stages.Warnings, found => found.Any(w => $"{w}".Contains("webhook-crm", StringComparison.Ordinal)));
+        await TestNet.UntilAsync(
+            "ann warns",
+            () => node.Features.Stages.Warnings,
+            found => found.Any(w => $"{w}".Contains("webhook-crm", StringComparison.Ordinal))
+        );
         Assert.False(_receiver.HasCaller);
     }
 
@@ -84,12 +115,13 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
     {
         await using var net = new TestNet(output)
         {
-            Settings = (_, options) => options.Notify = new()
-            {
-                Gather = TimeSpan.Zero,
-                Pause = TimeSpan.FromSeconds(1),
-                Webhook = { Url = _receiver.Url, Secret = Secret },
-            },
+            Settings = (_, options) =>
+                options.Notify = new()
+                {
+                    Gather = TimeSpan.Zero,
+                    Pause = TimeSpan.FromSeconds(1),
+                    Webhook = { Url = _receiver.Url, Secret = Secret },
+                },
         };
         await net.StartInOrderAsync("ann");
 
@@ -107,11 +139,22 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(first["webhook-id"], second["webhook-id"]);
     }
 
-    private async Task<Dictionary<string, string>> PostAsync(string secret, string body, string answer = "204 No Content")
+    private async Task<Dictionary<string, string>> PostAsync(
+        string secret,
+        string body,
+        string answer = "204 No Content"
+    )
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(1614265330);
         var request = _receiver.AnswerAsync(answer.Split('|'));
-        await StandardWebhook.PostAsync(_receiver.Url, [secret], "msg_p5jXN8AQM9LWM0D4loKWxJek", body, now, CancellationToken.None);
+        await StandardWebhook.PostAsync(
+            _receiver.Url,
+            [secret],
+            "msg_p5jXN8AQM9LWM0D4loKWxJek",
+            body,
+            now,
+            CancellationToken.None
+        );
         return await request;
     }
 }

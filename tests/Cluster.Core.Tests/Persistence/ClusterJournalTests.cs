@@ -16,9 +16,7 @@ public sealed class ClusterJournalTests : TestKit
     private readonly Database _database;
 
     public ClusterJournalTests(ITestOutputHelper output)
-        : this(new Database(), output)
-    {
-    }
+        : this(new Database(), output) { }
 
     private ClusterJournalTests(Database database, ITestOutputHelper output)
         : base(SetupOf(database), "test", output) => _database = database;
@@ -61,7 +59,9 @@ public sealed class ClusterJournalTests : TestKit
 
         persistence.SnapshotStoreFor("").Tell(new SaveSnapshot(new("order", 1, DateTime.UtcNow), "state"), TestActor);
         Assert.Same(error, (await ExpectMsgAsync<SaveSnapshotFailure>(TestCluster.Patience)).Cause);
-        persistence.SnapshotStoreFor("").Tell(new LoadSnapshot("order", SnapshotSelectionCriteria.Latest, 9), TestActor);
+        persistence
+            .SnapshotStoreFor("")
+            .Tell(new LoadSnapshot("order", SnapshotSelectionCriteria.Latest, 9), TestActor);
         Assert.Same(error, (await ExpectMsgAsync<LoadSnapshotFailed>(TestCluster.Patience)).Cause);
         persistence.JournalFor("").Tell(new ReplayMessages(1, 9, 9, "order", TestActor));
         Assert.Same(error, (await ExpectMsgAsync<ReplayMessagesFailure>(TestCluster.Patience)).Cause);
@@ -92,7 +92,9 @@ public sealed class ClusterJournalTests : TestKit
     private static ActorSystemSetup SetupOf(Database database)
     {
         var address = database.Store.Address with { Reach = database.ReachAsync };
-        return JournalSetup.Setup(address).And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(address).WithFallback(DefaultConfig)));
+        return JournalSetup
+            .Setup(address)
+            .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(address).WithFallback(DefaultConfig)));
     }
 
     /// <summary>The actor "order" writes an event, whose commit waits for the result. Its answer goes to the test actor.</summary>

@@ -6,7 +6,9 @@ using static ActorCluster.Tests.Persistence.PluginNode;
 
 namespace ActorCluster.Tests.Persistence;
 
-public sealed class SqliteJournalContractTests(SqlitePluginNode node) : JournalContractTests(node), IClassFixture<SqlitePluginNode>
+public sealed class SqliteJournalContractTests(SqlitePluginNode node)
+    : JournalContractTests(node),
+        IClassFixture<SqlitePluginNode>
 {
     [Fact]
     public async Task An_id_does_not_end_at_a_null_character()
@@ -19,7 +21,9 @@ public sealed class SqliteJournalContractTests(SqlitePluginNode node) : JournalC
 }
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresJournalContractTests(PostgresPluginNode node) : JournalContractTests(node), IClassFixture<PostgresPluginNode>
+public sealed class PostgresJournalContractTests(PostgresPluginNode node)
+    : JournalContractTests(node),
+        IClassFixture<PostgresPluginNode>
 {
     [Fact]
     public async Task An_id_that_the_database_rejects_fails_its_own_recovery_alone()
@@ -28,7 +32,10 @@ public sealed class PostgresJournalContractTests(PostgresPluginNode node) : Jour
         await WriteAsync(Plugin.Ours, id, "paid");
         var queries = new RecoveryQueries(new JournalStore(Node.Store.Address));
 
-        var lookups = Enumerable.Range(0, 50).Select(i => queries.HighestAsync(i == 30 ? "a\0b" : id, 0, default)).ToList();
+        var lookups = Enumerable
+            .Range(0, 50)
+            .Select(i => queries.HighestAsync(i == 30 ? "a\0b" : id, 0, default))
+            .ToList();
 
         await Assert.ThrowsAsync<Npgsql.PostgresException>(() => lookups[30]);
         Assert.All(await Task.WhenAll(lookups.Where((_, i) => i != 30)), highest => Assert.Equal(1, highest));
@@ -40,16 +47,22 @@ public sealed class PostgresJournalContractTests(PostgresPluginNode node) : Jour
         var scribes = Enumerable.Range(0, 60).Select(_ => Node.Start(Plugin.Ours, NewId())).ToList();
         await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.Write("paid"))));
         // While the first commits sleep, all other writes gather for the next.
-        Node.Store.Execute("""
+        Node.Store.Execute(
+            """
             CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(0.02); RETURN NULL; END $$;
             CREATE TRIGGER slow AFTER INSERT ON ac_snapshot EXECUTE FUNCTION slow();
             CREATE TRIGGER slow AFTER DELETE ON ac_journal EXECUTE FUNCTION slow()
-            """);
+            """
+        );
 
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))), saved =>
-            Assert.IsType<SaveSnapshotSuccess>(saved));
-        Assert.All(await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))), gone =>
-            Assert.IsType<DeleteMessagesSuccess>(gone));
+        Assert.All(
+            await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.SaveSnapshot("state")))),
+            saved => Assert.IsType<SaveSnapshotSuccess>(saved)
+        );
+        Assert.All(
+            await Task.WhenAll(scribes.Select(scribe => Scribe.DoAsync(scribe, order => order.DeleteMessages(1)))),
+            gone => Assert.IsType<DeleteMessagesSuccess>(gone)
+        );
         Node.Store.Execute("DROP FUNCTION slow CASCADE");
     }
 }
@@ -62,10 +75,14 @@ public abstract class JournalContractTests(PluginNode node)
 
     public static TheoryData<Plugin> Each => [Plugin.Ours, Plugin.Stock];
 
-    public static TheoryData<Plugin, Plugin> WriterAndReader => new()
-    {
-        { Plugin.Ours, Plugin.Ours }, { Plugin.Stock, Plugin.Stock }, { Plugin.Ours, Plugin.Stock }, { Plugin.Stock, Plugin.Ours },
-    };
+    public static TheoryData<Plugin, Plugin> WriterAndReader =>
+        new()
+        {
+            { Plugin.Ours, Plugin.Ours },
+            { Plugin.Stock, Plugin.Stock },
+            { Plugin.Ours, Plugin.Stock },
+            { Plugin.Stock, Plugin.Ours },
+        };
 
     protected PluginNode Node => node;
 
@@ -128,7 +145,11 @@ public abstract class JournalContractTests(PluginNode node)
         long[] numbers = [.. Enumerable.Range(1, RecoveryQueries.PageSize + 5), Far, Far + 2];
         node.Store.Execute(
             "INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) VALUES "
-            + string.Join(',', numbers.Reverse().Select(seq => $"('{id}', {seq}, FALSE, 1, 7001, 'note', {Bytes("x")})")));
+                + string.Join(
+                    ',',
+                    numbers.Reverse().Select(seq => $"('{id}', {seq}, FALSE, 1, 7001, 'note', {Bytes("x")})")
+                )
+        );
 
         Assert.Equal(numbers, await NumbersAsync(node.Start(plugin, id)));
         Assert.Equal([1_005, Far], (await node.ReplayAsync(plugin, id, from: 1_005, max: 2)).Numbers);
@@ -151,7 +172,9 @@ public abstract class JournalContractTests(PluginNode node)
         Assert.IsType<DeleteMessagesSuccess>(await Scribe.DoAsync(scribe, order => order.DeleteMessages(2)));
         Assert.Equal([3], (await node.ReplayAsync(reader, id, max: 1)).Numbers);
 
-        Assert.IsType<DeleteMessagesSuccess>(await Scribe.DoAsync(scribe, order => order.DeleteMessages(long.MaxValue)));
+        Assert.IsType<DeleteMessagesSuccess>(
+            await Scribe.DoAsync(scribe, order => order.DeleteMessages(long.MaxValue))
+        );
         Assert.Equal(1L, Count($"ac_journal WHERE persistence_id = '{id}'"));
         Assert.Equal(0L, Count($"ac_tags WHERE persistence_id = '{id}'"));
         var next = node.Start(reader, id);
@@ -174,12 +197,14 @@ public abstract class JournalContractTests(PluginNode node)
     public async Task A_row_without_a_serializer_id_is_read_by_its_type(Plugin plugin)
     {
         var id = NewId();
-        node.Store.Execute($"""
+        node.Store.Execute(
+            $"""
             INSERT INTO ac_snapshot(persistence_id, sequence_number, created, manifest, snapshot)
             VALUES('{id}', 1, 1, 'System.Byte[]', {Bytes("s")});
             INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, manifest, message)
             VALUES('{id}', 2, FALSE, 1, 'System.Byte[]', {Bytes("e")})
-            """);
+            """
+        );
 
         Assert.Equal(["s"u8.ToArray(), "e"u8.ToArray()], await Scribe.RecoveredAsync(node.Start(plugin, id)));
     }
@@ -221,12 +246,16 @@ public abstract class JournalContractTests(PluginNode node)
     public async Task Actors_that_recover_together_get_their_own_events_and_an_unreadable_one_fails_alone(Plugin plugin)
     {
         var ids = Enumerable.Range(0, 20).Select(_ => NewId()).ToList();
-        await Task.WhenAll(ids.Select((id, i) => WriteAsync(Plugin.Ours, id, id, i == 7 ? Note.Unreadable : new Note(id), "last")));
+        await Task.WhenAll(
+            ids.Select((id, i) => WriteAsync(Plugin.Ours, id, id, i == 7 ? Note.Unreadable : new Note(id), "last"))
+        );
 
         var replays = await Task.WhenAll(ids.Select(id => node.ReplayAsync(plugin, id)));
 
         Assert.IsType<FormatException>(replays[7].Failure?.GetBaseException());
-        Assert.All(Enumerable.Range(0, ids.Count).Except([7]), i => Assert.Equal([ids[i], new Note(ids[i]), "last"], replays[i].Payloads));
+        Assert.All(Enumerable.Range(0, ids.Count).Except([7]), i =>
+            Assert.Equal([ids[i], new Note(ids[i]), "last"], replays[i].Payloads)
+        );
     }
 
     [Fact]
@@ -246,12 +275,18 @@ public abstract class JournalContractTests(PluginNode node)
     {
         var id = NewId();
         var scribe = node.Start(plugin, id);
-        for (var i = 0; i < 3; i++) await Scribe.DoAsync(scribe, order => order.Write(new Tagged("paid", ["red", "green", "blue"])));
+        for (var i = 0; i < 3; i++)
+            await Scribe.DoAsync(scribe, order => order.Write(new Tagged("paid", ["red", "green", "blue"])));
 
-        Assert.Equal(9L, Count($"""
-            ac_tags t JOIN ac_journal j
-            ON j.ordering = t.ordering_id AND j.persistence_id = '{id}' AND j.sequence_number = t.sequence_nr
-            """));
+        Assert.Equal(
+            9L,
+            Count(
+                $"""
+                ac_tags t JOIN ac_journal j
+                ON j.ordering = t.ordering_id AND j.persistence_id = '{id}' AND j.sequence_number = t.sequence_nr
+                """
+            )
+        );
     }
 
     [Theory]
@@ -280,9 +315,14 @@ public abstract class JournalContractTests(PluginNode node)
     public async Task A_snapshot_replaces_one_of_the_same_number_and_a_load_reports_the_serializers_error(Plugin plugin)
     {
         var id = await SaveSnapshotsAsync(plugin, 1);
-        Assert.IsType<SaveSnapshotSuccess>(await node.AskSnapshotsAsync(plugin, new SaveSnapshot(new(id, 1, s_noon), Note.Unreadable)));
+        Assert.IsType<SaveSnapshotSuccess>(
+            await node.AskSnapshotsAsync(plugin, new SaveSnapshot(new(id, 1, s_noon), Note.Unreadable))
+        );
 
-        var failed = await node.AskSnapshotsAsync(plugin, new LoadSnapshot(id, SnapshotSelectionCriteria.Latest, long.MaxValue));
+        var failed = await node.AskSnapshotsAsync(
+            plugin,
+            new LoadSnapshot(id, SnapshotSelectionCriteria.Latest, long.MaxValue)
+        );
 
         Assert.IsType<FormatException>(Assert.IsType<LoadSnapshotFailed>(failed).Cause);
     }
@@ -299,12 +339,17 @@ public abstract class JournalContractTests(PluginNode node)
         await DeleteAsync(new DeleteSnapshots(id, new SnapshotSelectionCriteria(3, s_noon)), left: 3);
         await DeleteAsync(new DeleteSnapshots("other", SnapshotSelectionCriteria.Latest), left: 3);
         // The one difference: the stock plugin ignores the lower bound, and so deletes more than it was asked to.
-        await DeleteAsync(new DeleteSnapshots(id, new(2, DateTime.MaxValue, minSequenceNr: 2)), left: plugin == Plugin.Ours ? 2 : 1);
+        await DeleteAsync(
+            new DeleteSnapshots(id, new(2, DateTime.MaxValue, minSequenceNr: 2)),
+            left: plugin == Plugin.Ours ? 2 : 1
+        );
         await DeleteAsync(new DeleteSnapshots(id, SnapshotSelectionCriteria.Latest), left: 0);
 
         async Task DeleteAsync(object request, long left)
         {
-            Assert.True(await node.AskSnapshotsAsync(plugin, request) is DeleteSnapshotSuccess or DeleteSnapshotsSuccess);
+            Assert.True(
+                await node.AskSnapshotsAsync(plugin, request) is DeleteSnapshotSuccess or DeleteSnapshotsSuccess
+            );
             Assert.Equal(left, Count($"ac_snapshot WHERE persistence_id = '{id}'"));
         }
     }
@@ -316,8 +361,11 @@ public abstract class JournalContractTests(PluginNode node)
         var rooms = node.Node.Rooms;
         await rooms.JoinAsync("raku", "eve");
         await Task.WhenAll(Enumerable.Range(0, 1_000).Select(i => rooms.SayAsync("raku", "eve", $"{i}")));
-        await TestCluster.UntilAsync("the room has a snapshot",
-            () => Count($"ac_snapshot WHERE persistence_id = '{Id}'"), found => found is > 0L);
+        await TestCluster.UntilAsync(
+            "the room has a snapshot",
+            () => Count($"ac_snapshot WHERE persistence_id = '{Id}'"),
+            found => found is > 0L
+        );
         await rooms.SayAsync("raku", "eve", "last");
 
         var recovered = await Scribe.RecoveredAsync(node.Start(Plugin.Stock, Id));
@@ -326,7 +374,10 @@ public abstract class JournalContractTests(PluginNode node)
         Assert.IsType((await node.LoadAsync(Plugin.Ours, Id))!.Snapshot.GetType(), recovered[0]);
         Assert.All(recovered.Concat(replay.Payloads), value => Assert.True(value is IWire and not UnknownWire));
         Assert.Equal(Enumerable.Range(1, 1_002).Select(seq => (long)seq), replay.Numbers);
-        Assert.Equal((await node.ReplayAsync(Plugin.Ours, Id)).Payloads.Select(Serialized), replay.Payloads.Select(Serialized));
+        Assert.Equal(
+            (await node.ReplayAsync(Plugin.Ours, Id)).Payloads.Select(Serialized),
+            replay.Payloads.Select(Serialized)
+        );
 
         byte[] Serialized(object value) => node.Node.System.Serialization.Serialize(value);
     }

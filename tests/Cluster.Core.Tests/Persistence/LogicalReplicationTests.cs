@@ -15,7 +15,8 @@ namespace ActorCluster.Tests.Persistence;
 
 /// <summary>Publications carry rows but no sequences, and need a replica identity of every table.</summary>
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHelper output) : IClassFixture<PostgresServer>
+public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHelper output)
+    : IClassFixture<PostgresServer>
 {
     private readonly string _schema = PostgresServer.NewSchema();
 
@@ -34,18 +35,26 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
         var ann = net.Start("ann", $"{source.ConnectionString};Search Path={_schema}");
         await ann.ServesWithAsync();
         await ann.Rooms.JoinAsync("raku", "eve");
-        for (var i = 0; i < 20; i++) await ann.Rooms.SayAsync("raku", "eve", $"before {i}");
+        for (var i = 0; i < 20; i++)
+            await ann.Rooms.SayAsync("raku", "eve", $"before {i}");
         await feed.HasAsync("before 19");
         await ann.StopAsync();
 
         await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, Assert.Fail);
-        server.Execute($"TRUNCATE {server.Execute($"SELECT string_agg('{_schema}.' || tablename, ',') FROM pg_tables WHERE schemaname = '{_schema}'")}");
+        server.Execute(
+            $"TRUNCATE {server.Execute($"SELECT string_agg('{_schema}.' || tablename, ',') FROM pg_tables WHERE schemaname = '{_schema}'")}"
+        );
         server.Execute("ALTER SYSTEM SET wal_retrieve_retry_interval = 50");
         server.Execute("SELECT pg_reload_conf()");
         var password = new NpgsqlConnectionStringBuilder(source.ConnectionString).Password;
-        server.Execute($"CREATE SUBSCRIPTION move CONNECTION 'postgres://chat:{password}@{source.Host}/postgres' PUBLICATION everything");
+        server.Execute(
+            $"CREATE SUBSCRIPTION move CONNECTION 'postgres://chat:{password}@{source.Host}/postgres' PUBLICATION everything"
+        );
         await TestCluster.UntilAsync(
-            "all tables are copied", () => server.Execute("SELECT count(*) FROM pg_subscription_rel WHERE srsubstate NOT IN ('s', 'r')"), left => left is 0L);
+            "all tables are copied",
+            () => server.Execute("SELECT count(*) FROM pg_subscription_rel WHERE srsubstate NOT IN ('s', 'r')"),
+            left => left is 0L
+        );
         server.Execute("ALTER SUBSCRIPTION move DISABLE");
         var moved = $"{server.ConnectionString};Search Path={_schema}";
         var warned = await ToolTests.JsonAsync("check", "--store", $"postgres:{moved}");
@@ -61,21 +70,31 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
     [Fact]
     public async Task Every_table_has_a_key_or_a_replica_identity()
     {
-        await StorePreparation.RunAsync(server.Store(_schema), [.. ClusterSchema.All, ActorCluster.Leases.LeaseTable.Schema], Assert.Fail);
+        await StorePreparation.RunAsync(
+            server.Store(_schema),
+            [.. ClusterSchema.All, ActorCluster.Leases.LeaseTable.Schema],
+            Assert.Fail
+        );
 
-        Assert.Equal("", server.Execute(
-            $"""
-            SELECT coalesce(string_agg(relname, ' '), '') FROM pg_class t
-            WHERE relnamespace = CAST('{_schema}' AS regnamespace) AND relkind = 'r' AND relreplident <> 'f'
-                AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND indisprimary)
-            """));
+        Assert.Equal(
+            "",
+            server.Execute(
+                $"""
+                SELECT coalesce(string_agg(relname, ' '), '') FROM pg_class t
+                WHERE relnamespace = CAST('{_schema}' AS regnamespace) AND relkind = 'r' AND relreplident <> 'f'
+                    AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = t.oid AND indisprimary)
+                """
+            )
+        );
     }
 
     [Fact]
     public async Task Findings_that_a_publication_keeps_from_being_stored_are_logged_and_a_replica_identity_lets_them_in()
     {
         await StorePreparation.RunAsync(server.Store(_schema), ClusterSchema.All, Assert.Fail);
-        server.Execute($"ALTER TABLE {_schema}.ac_finding REPLICA IDENTITY DEFAULT; CREATE PUBLICATION findings FOR TABLE {_schema}.ac_finding");
+        server.Execute(
+            $"ALTER TABLE {_schema}.ac_finding REPLICA IDENTITY DEFAULT; CREATE PUBLICATION findings FOR TABLE {_schema}.ac_finding"
+        );
         await using var net = new TestNet(output)
         {
             With = akka => akka.AddHocon($"{JournalSetup.Journal}.replay-filter.mode = warn", HoconAddMode.Prepend),
@@ -89,7 +108,9 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
 
         await TestCluster.UntilAsync(
             "the warning is stored",
-            () => server.Execute($"SELECT count(*) FROM {_schema}.ac_finding WHERE said LIKE '%replay-filter%'"), found => found is 1L);
+            () => server.Execute($"SELECT count(*) FROM {_schema}.ac_finding WHERE said LIKE '%replay-filter%'"),
+            found => found is 1L
+        );
     }
 
     [Theory]
@@ -120,12 +141,19 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
             CREATE ROLE guest LOGIN PASSWORD 'guest';
             GRANT USAGE ON SCHEMA {_schema} TO guest;
             GRANT ALL ON ALL TABLES IN SCHEMA {_schema} TO guest
-            """);
+            """
+        );
 
         var ann = net.Start("ann", $"{server.ConnectionString};Username=guest;Password=guest;Search Path={_schema}");
         await net.NotedAsync("this role may not raise it");
         var line = net.Notes.First(note => note.Contains("SELECT setval", StringComparison.Ordinal));
-        server.Execute(line[line.IndexOf("SELECT setval", StringComparison.Ordinal)..(line.LastIndexOf("ac_journal", StringComparison.Ordinal) + 10)]);
+        server.Execute(
+            line[
+                line.IndexOf("SELECT setval", StringComparison.Ordinal)..(
+                    line.LastIndexOf("ac_journal", StringComparison.Ordinal) + 10
+                )
+            ]
+        );
 
         await ann.ServesWithAsync();
         await TestNet.AnswerAsync(() => ann.Rooms.JoinAsync("raku", "eve"));
@@ -141,17 +169,27 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
             ALTER TABLE {_schema}.ac_journal RENAME CONSTRAINT ac_journal_persistence_id_sequence_number_key TO "Rebuilt";
             CREATE TABLE {_schema}.other AS SELECT 1 AS id;
             CREATE UNIQUE INDEX ON {_schema}.other(id)
-            """);
+            """
+        );
         using var writer = new PostgresWriter(store.Address);
         await writer.WriteAsync(Event(1));
 
         await Assert.ThrowsAsync<JournalConflictException>(() => writer.WriteAsync(Event(1)));
-        var failure = await Assert.ThrowsAsync<PostgresException>(() => writer.WriteAsync(Event(2, beside: [new("INSERT INTO other VALUES(1)")])));
+        var failure = await Assert.ThrowsAsync<PostgresException>(() =>
+            writer.WriteAsync(Event(2, beside: [new("INSERT INTO other VALUES(1)")]))
+        );
         Assert.Equal("other", failure.TableName);
     }
 
     private static EventsWork Event(long seq, string? tag = null, StoreStatement[]? beside = null) =>
-        new("basket", [new JournalEntry(seq, 1, "m", [], tag is null ? null : [tag])], followsOn: true, default, beside);
+        new(
+            "basket",
+            [new JournalEntry(seq, 1, "m", [], tag is null ? null : [tag])],
+            followsOn: true,
+            default,
+            beside
+        );
 
-    private void SetSequence(long position) => server.Execute($"SELECT setval(pg_get_serial_sequence('{_schema}.ac_journal', 'ordering'), {position})");
+    private void SetSequence(long position) =>
+        server.Execute($"SELECT setval(pg_get_serial_sequence('{_schema}.ac_journal', 'ordering'), {position})");
 }

@@ -34,18 +34,22 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
 
         void With(AkkaConfigurationBuilder akka)
         {
-            var store = postgres is null ? StoreLocation.OfFile(_cluster.Store) : new StoreAddress(true, postgres, schema);
+            var store = postgres is null
+                ? StoreLocation.OfFile(_cluster.Store)
+                : new StoreAddress(true, postgres, schema);
             akka.AddHocon(Plugins.Stock(store), HoconAddMode.Prepend)
                 .WithCustomSerializer("notes", [typeof(Note)], system => new NoteSerializer(system));
-            foreach (var plugin in Enum.GetValues<Plugin>()) akka.AddHocon(Adapter(plugin), HoconAddMode.Prepend);
+            foreach (var plugin in Enum.GetValues<Plugin>())
+                akka.AddHocon(Adapter(plugin), HoconAddMode.Prepend);
         }
 
-        static string Adapter(Plugin plugin) => $$"""
-            {{plugin.JournalId()}} {
-              event-adapters.split = "{{typeof(Splitter).AssemblyQualifiedName}}"
-              event-adapter-bindings { "{{typeof(Sentence).FullName}}, {{typeof(Sentence).Assembly.GetName().Name}}" = split }
-            }
-            """;
+        static string Adapter(Plugin plugin) =>
+            $$"""
+                {{plugin.JournalId()}} {
+                  event-adapters.split = "{{typeof(Splitter).AssemblyQualifiedName}}"
+                  event-adapter-bindings { "{{typeof(Sentence).FullName}}, {{typeof(Sentence).Assembly.GetName().Name}}" = split }
+                }
+                """;
     }
 
     public async Task DisposeAsync()
@@ -57,26 +61,49 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
     internal IActorRef Start(Plugin plugin, string id) => Node.System.ActorOf(Scribe.Of(id, plugin));
 
     /// <summary>Asks the journal as a recovering actor does.</summary>
-    internal async Task<Replay> ReplayAsync(Plugin plugin, string id, long from = 1, long to = long.MaxValue, long max = long.MaxValue)
+    internal async Task<Replay> ReplayAsync(
+        Plugin plugin,
+        string id,
+        long from = 1,
+        long to = long.MaxValue,
+        long max = long.MaxValue
+    )
     {
         var probe = Node.CreateTestProbe();
-        Akka.Persistence.Persistence.Instance.Apply(Node.System).JournalFor(plugin.JournalId()).Tell(new ReplayMessages(from, to, max, id, probe));
+        Akka.Persistence.Persistence.Instance.Apply(Node.System)
+            .JournalFor(plugin.JournalId())
+            .Tell(new ReplayMessages(from, to, max, id, probe));
         var events = new List<IPersistentRepresentation>();
         while (true)
         {
             var message = await probe.ExpectMsgAsync<object>(TestCluster.Patience);
             if (message is not ReplayedMessage replayed)
-                return new Replay(events, (message as RecoverySuccess)?.HighestSequenceNr, (message as ReplayMessagesFailure)?.Cause);
+                return new Replay(
+                    events,
+                    (message as RecoverySuccess)?.HighestSequenceNr,
+                    (message as ReplayMessagesFailure)?.Cause
+                );
             events.Add(replayed.Persistent);
         }
     }
 
     internal Task<object> AskSnapshotsAsync(Plugin plugin, object request) =>
-        Akka.Persistence.Persistence.Instance.Apply(Node.System).SnapshotStoreFor(plugin.SnapshotsId()).Ask(request, TestCluster.Patience);
+        Akka
+            .Persistence.Persistence.Instance.Apply(Node.System)
+            .SnapshotStoreFor(plugin.SnapshotsId())
+            .Ask(request, TestCluster.Patience);
 
-    internal async Task<SelectedSnapshot?> LoadAsync(Plugin plugin, string id, SnapshotSelectionCriteria? criteria = null, long to = long.MaxValue) =>
-        Assert.IsType<LoadSnapshotResult>(
-            await AskSnapshotsAsync(plugin, new LoadSnapshot(id, criteria ?? SnapshotSelectionCriteria.Latest, to))).Snapshot;
+    internal async Task<SelectedSnapshot?> LoadAsync(
+        Plugin plugin,
+        string id,
+        SnapshotSelectionCriteria? criteria = null,
+        long to = long.MaxValue
+    ) =>
+        Assert
+            .IsType<LoadSnapshotResult>(
+                await AskSnapshotsAsync(plugin, new LoadSnapshot(id, criteria ?? SnapshotSelectionCriteria.Latest, to))
+            )
+            .Snapshot;
 
     internal sealed record Replay(List<IPersistentRepresentation> Events, long? Highest, Exception? Failure)
     {
@@ -102,10 +129,14 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
         public override string Manifest(object o) => "note";
 
         public override byte[] ToBinary(object obj) =>
-            obj.Equals(Note.Unwritable) ? throw new NotSupportedException("Not this note.") : Encoding.UTF8.GetBytes(((Note)obj).Text);
+            obj.Equals(Note.Unwritable)
+                ? throw new NotSupportedException("Not this note.")
+                : Encoding.UTF8.GetBytes(((Note)obj).Text);
 
         public override object FromBinary(byte[] bytes, string manifest) =>
-            new Note(Encoding.UTF8.GetString(bytes)) is var note && note != Note.Unreadable ? note : throw new FormatException("Not this note.");
+            new Note(Encoding.UTF8.GetString(bytes)) is var note && note != Note.Unreadable
+                ? note
+                : throw new FormatException("Not this note.");
     }
 
     private sealed class Splitter : IEventAdapter
@@ -114,6 +145,7 @@ public abstract class PluginNode(PostgresServer? server) : IAsyncLifetime
 
         public object ToJournal(object evt) => new Sentence(((Sentence)evt).Text.ToUpperInvariant());
 
-        public IEventSequence FromJournal(object evt, string manifest) => EventSequence.Create(((Sentence)evt).Text.Split(' ').AsEnumerable<object>());
+        public IEventSequence FromJournal(object evt, string manifest) =>
+            EventSequence.Create(((Sentence)evt).Text.Split(' ').AsEnumerable<object>());
     }
 }

@@ -24,7 +24,12 @@ public sealed class QueryBatcherTests
         var results = await Task.WhenAll(await AskWhileBusyAsync(3));
 
         Assert.Equal([-1, -2, -3], results);
-        Assert.Equal([[1, 2, 3]], _batches);
+        Assert.Equal(
+            [
+                [1, 2, 3],
+            ],
+            _batches
+        );
     }
 
     [Theory]
@@ -32,7 +37,10 @@ public sealed class QueryBatcherTests
     [InlineData(12, 1_000, QueryBatcher<long>.RowsMax / 1_000)]
     public async Task A_batch_is_bounded_by_its_keys_and_by_its_rows(int count, int rowsEach, int largest)
     {
-        Assert.Equal(Enumerable.Range(1, count).Select(number => (long)-number), await Task.WhenAll(await AskWhileBusyAsync(count, rowsEach)));
+        Assert.Equal(
+            Enumerable.Range(1, count).Select(number => (long)-number),
+            await Task.WhenAll(await AskWhileBusyAsync(count, rowsEach))
+        );
         Assert.Equal(largest, _batches.Max(batch => batch.Length));
     }
 
@@ -66,7 +74,12 @@ public sealed class QueryBatcherTests
         var lookups = await AskWhileBusyAsync(3, cancelled: 2);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(lookups));
-        Assert.Equal([[1, 3]], _batches);
+        Assert.Equal(
+            [
+                [1, 3],
+            ],
+            _batches
+        );
     }
 
     /// <summary>Asks for the numbers from 1 on while a query for 0 runs.</summary>
@@ -76,8 +89,11 @@ public sealed class QueryBatcherTests
         await _busy.Task.WaitAsync(TestCluster.Patience);
         Task<long>[] lookups =
         [
-            .. Enumerable.Range(1, count).Select(number =>
-                _batcher.ReadAsync(new QueryKey("id", number, rowsEach), new CancellationToken(number == cancelled))),
+            .. Enumerable
+                .Range(1, count)
+                .Select(number =>
+                    _batcher.ReadAsync(new QueryKey("id", number, rowsEach), new CancellationToken(number == cancelled))
+                ),
         ];
         _open.SetResult();
         return lookups;
@@ -86,8 +102,11 @@ public sealed class QueryBatcherTests
     private async Task<long[]> QueryAsync(IReadOnlyList<QueryKey> keys)
     {
         long[] numbers = [.. keys.Select(key => key.Number1)];
-        if (!_busy.TrySetResult()) _batches.Enqueue(numbers);
+        if (!_busy.TrySetResult())
+            _batches.Enqueue(numbers);
         await _open.Task;
-        return _failureOf13 is not null && numbers.Contains(13) ? throw _failureOf13 : [.. numbers.Select(number => -number)];
+        return _failureOf13 is not null && numbers.Contains(13)
+            ? throw _failureOf13
+            : [.. numbers.Select(number => -number)];
     }
 }

@@ -17,7 +17,8 @@ public sealed class QueryTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
-    public Task Queries_need_no_settings_and_return_the_applications_events_alone_on_PostgreSQL() => QueryAsync(onPostgres: true);
+    public Task Queries_need_no_settings_and_return_the_applications_events_alone_on_PostgreSQL() =>
+        QueryAsync(onPostgres: true);
 
     private async Task QueryAsync(bool onPostgres)
     {
@@ -33,9 +34,18 @@ public sealed class QueryTests(ITestOutputHelper output)
 
         var journal = JournalOf(ann);
         Assert.Equal(["order"], await ReadAsync(ann, journal.CurrentPersistenceIds()));
-        Assert.Equal(["paid", "sent"], await ReadAsync(ann, journal.CurrentEventsByTag("green", Offset.NoOffset()).Select(found => found.Event)));
-        Assert.Equal(["sent"], await ReadAsync(ann, journal.EventsByTag("blue", Offset.NoOffset()).Take(1).Select(found => found.Event)));
-        Assert.Equal(["paid", "sent"], await ReadAsync(ann, journal.CurrentAllEvents(Offset.NoOffset()).Select(found => found.Event)));
+        Assert.Equal(
+            ["paid", "sent"],
+            await ReadAsync(ann, journal.CurrentEventsByTag("green", Offset.NoOffset()).Select(found => found.Event))
+        );
+        Assert.Equal(
+            ["sent"],
+            await ReadAsync(ann, journal.EventsByTag("blue", Offset.NoOffset()).Take(1).Select(found => found.Event))
+        );
+        Assert.Equal(
+            ["paid", "sent"],
+            await ReadAsync(ann, journal.CurrentAllEvents(Offset.NoOffset()).Select(found => found.Event))
+        );
         Assert.Empty(await ReadAsync(ann, journal.CurrentEventsByPersistenceId("room/room0", 0, long.MaxValue)));
     }
 
@@ -45,19 +55,29 @@ public sealed class QueryTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await net.JoinRoomsAsync(ann);
-        await Scribe.DoAsync(ann.System.ActorOf(Scribe.Of("order")), order => order.Write(new Tagged("paid", ["red", "green"])));
+        await Scribe.DoAsync(ann.System.ActorOf(Scribe.Of("order")), order =>
+            order.Write(new Tagged("paid", ["red", "green"]))
+        );
         await ann.StopAsync();
         var store = new TestStore(ann.Node.Store);
-        store.Execute("""
+        store.Execute(
+            """
             DROP TRIGGER ac_tags_own_event; DELETE FROM ac_migration WHERE feature = 'journal' AND number = 2;
             UPDATE ac_tags SET ordering_id = (SELECT ordering FROM ac_journal WHERE persistence_id = 'room/room0') WHERE tag = 'green'
-            """);
+            """
+        );
 
         await (ann = net.Start("ann")).ServesWithAsync();
         store.Execute("INSERT INTO ac_tags VALUES(1, 'blue', 'order', 1)"); // As such a node writes during a rolling update.
 
         foreach (var tag in (string[])["red", "green", "blue"])
-            Assert.Equal(["paid"], await ReadAsync(ann, JournalOf(ann).CurrentEventsByTag(tag, Offset.NoOffset()).Select(found => found.Event)));
+            Assert.Equal(
+                ["paid"],
+                await ReadAsync(
+                    ann,
+                    JournalOf(ann).CurrentEventsByTag(tag, Offset.NoOffset()).Select(found => found.Event)
+                )
+            );
     }
 
     private static ClusterReadJournal JournalOf(TestNode node) =>

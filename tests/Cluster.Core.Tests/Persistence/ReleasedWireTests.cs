@@ -11,25 +11,42 @@ public sealed class ReleasedWireTests
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public void Values_are_written_as_the_release_wrote_them(string release) => Assert.Equal(Recorded(release), WireSamples.LinesOf(release));
+    public void Values_are_written_as_the_release_wrote_them(string release) =>
+        Assert.Equal(Recorded(release), WireSamples.LinesOf(release));
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public void What_the_release_wrote_is_read_without_loss(string release) => Assert.Equal(Recorded(release), Recorded(release).Select(line =>
-    {
-        var parts = line.Split(' ');
-        return WireSamples.LineOf(WireSamples.Types.Single(type => type.Manifests.Contains(parts[0])).Read(parts[0], Convert.FromHexString(parts[1])));
-    }));
+    public void What_the_release_wrote_is_read_without_loss(string release) =>
+        Assert.Equal(
+            Recorded(release),
+            Recorded(release)
+                .Select(line =>
+                {
+                    var parts = line.Split(' ');
+                    return WireSamples.LineOf(
+                        WireSamples
+                            .Types.Single(type => type.Manifests.Contains(parts[0]))
+                            .Read(parts[0], Convert.FromHexString(parts[1]))
+                    );
+                })
+        );
 
     [Fact]
-    public void Every_manifest_of_rooms_presence_media_and_entities_is_recorded() => Assert.Empty(
-        WireSamples.Types.SelectMany(type => type.Manifests).Except(Recorded(s_releases[^1]).Select(line => line.Split(' ')[0])));
+    public void Every_manifest_of_rooms_presence_media_and_entities_is_recorded() =>
+        Assert.Empty(
+            WireSamples
+                .Types.SelectMany(type => type.Manifests)
+                .Except(Recorded(s_releases[^1]).Select(line => line.Split(' ')[0]))
+        );
 
     [Fact]
     public void An_event_without_a_codec_is_not_stored() =>
-        Assert.Throws<InvalidOperationException>(() => WireSamples.LineOf(new StoredEvent(new Unregistered(), 5, default, null)));
+        Assert.Throws<InvalidOperationException>(() =>
+            WireSamples.LineOf(new StoredEvent(new Unregistered(), 5, default, null))
+        );
 
-    private static string[] Recorded(string release) => File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "releases", release, "wire.txt"));
+    private static string[] Recorded(string release) =>
+        File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "releases", release, "wire.txt"));
 
     private sealed record Unregistered() : RoomEvent("ann")
     {

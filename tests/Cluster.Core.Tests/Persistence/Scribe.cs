@@ -31,7 +31,8 @@ internal sealed class Scribe : ReceivePersistentActor
     /// <param name="plugin">Null for the system's default plugins.</param>
     public static Props Of(string id, Plugin? plugin = null) => Props.Create(() => new Scribe(id, plugin));
 
-    public static Task<object> DoAsync(IActorRef scribe, Action<Scribe> act) => scribe.Ask(act, TimeSpan.FromSeconds(20));
+    public static Task<object> DoAsync(IActorRef scribe, Action<Scribe> act) =>
+        scribe.Ask(act, TimeSpan.FromSeconds(20));
 
     /// <summary>The snapshot, if there was one, and the events that followed it.</summary>
     public static async Task<object[]> RecoveredAsync(IActorRef scribe) =>
@@ -43,7 +44,8 @@ internal sealed class Scribe : ReceivePersistentActor
         var left = events.Length;
         PersistAll(events, _ =>
         {
-            if (--left == 0) _asker.Tell(LastSequenceNr);
+            if (--left == 0)
+                _asker.Tell(LastSequenceNr);
         });
     }
 

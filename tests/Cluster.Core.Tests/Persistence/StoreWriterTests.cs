@@ -7,15 +7,14 @@ namespace ActorCluster.Tests.Persistence;
 public sealed class SqliteWriterTests : StoreWriterTests
 {
     public SqliteWriterTests()
-        : base(new TestStore())
-    {
-    }
+        : base(new TestStore()) { }
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
     public async Task Writers_of_one_file_take_turns()
     {
-        using IStoreWriter one = new SqliteWriter(Store.Address), other = new SqliteWriter(Store.Address);
+        using IStoreWriter one = new SqliteWriter(Store.Address),
+            other = new SqliteWriter(Store.Address);
         var written = new int[2];
         await Task.WhenAll(Task.Run(() => WriteAsync(one, 0)), Task.Run(() => WriteAsync(other, 1)));
 
@@ -33,7 +32,9 @@ public sealed class SqliteWriterTests : StoreWriterTests
 }
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresWriterTests(PostgresWriterTests.Server server) : StoreWriterTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresWriterTests.Server>
+public sealed class PostgresWriterTests(PostgresWriterTests.Server server)
+    : StoreWriterTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))),
+        IClassFixture<PostgresWriterTests.Server>
 {
     public sealed class Server : IDisposable
     {
@@ -88,10 +89,33 @@ public abstract class StoreWriterTests : IDisposable
     [Fact]
     public async Task Tags_are_written_with_their_events_or_not_at_all()
     {
-        var tagged = new EventsWork("a", [new JournalEntry(1, 1, "m", [], ["red", "blue"]), new JournalEntry(2, 1, "m", []), new JournalEntry(3, 1, "m", [], ["red"])], true, default);
+        var tagged = new EventsWork(
+            "a",
+            [
+                new JournalEntry(1, 1, "m", [], ["red", "blue"]),
+                new JournalEntry(2, 1, "m", []),
+                new JournalEntry(3, 1, "m", [], ["red"]),
+            ],
+            true,
+            default
+        );
         await Writer.WriteAsync(tagged);
-        await Assert.ThrowsAsync<JournalConflictException>(() => Writer.WriteAsync(new EventsWork("a", [new JournalEntry(4, 1, "m", [], ["red"]), new JournalEntry(3, 1, "m", [])], true, default)));
-        Assert.Equal(3L, Store.Execute($"SELECT count(*) FROM {Store.Address.Table(JournalSchema.Tags)} t JOIN {Store.Address.Table(JournalSchema.Journal)} j ON j.ordering = t.ordering_id AND j.sequence_number = t.sequence_nr"));
+        await Assert.ThrowsAsync<JournalConflictException>(() =>
+            Writer.WriteAsync(
+                new EventsWork(
+                    "a",
+                    [new JournalEntry(4, 1, "m", [], ["red"]), new JournalEntry(3, 1, "m", [])],
+                    true,
+                    default
+                )
+            )
+        );
+        Assert.Equal(
+            3L,
+            Store.Execute(
+                $"SELECT count(*) FROM {Store.Address.Table(JournalSchema.Tags)} t JOIN {Store.Address.Table(JournalSchema.Journal)} j ON j.ordering = t.ordering_id AND j.sequence_number = t.sequence_nr"
+            )
+        );
         Assert.Equal(3L, Store.Execute($"SELECT count(*) FROM {Store.Address.Table(JournalSchema.Tags)}"));
     }
 
@@ -100,7 +124,14 @@ public abstract class StoreWriterTests : IDisposable
     {
         await Task.WhenAll(
             Writer.WriteAsync(Events("a", 1, 1)),
-            Writer.WriteAsync(new StatementWork($"INSERT INTO {Store.Address.Table(JournalSchema.Tags)} VALUES(@one, @tag, 'a', 1)", [("one", 1L), ("tag", "t")], default)));
+            Writer.WriteAsync(
+                new StatementWork(
+                    $"INSERT INTO {Store.Address.Table(JournalSchema.Tags)} VALUES(@one, @tag, 'a', 1)",
+                    [("one", 1L), ("tag", "t")],
+                    default
+                )
+            )
+        );
         Assert.Equal("t", Store.Execute($"SELECT tag FROM {Store.Address.Table(JournalSchema.Tags)}"));
     }
 
@@ -118,8 +149,16 @@ public abstract class StoreWriterTests : IDisposable
     }
 
     private protected static EventsWork Events(string id, long first, int count) =>
-        new(id, [.. Enumerable.Range(0, count).Select(i => new JournalEntry(first + i, 1, "m", [1]))], followsOn: true, default);
+        new(
+            id,
+            [.. Enumerable.Range(0, count).Select(i => new JournalEntry(first + i, 1, "m", [1]))],
+            followsOn: true,
+            default
+        );
 
-    private string Rows() => (string)Store.Execute(
-        $"SELECT {(Store.Address.IsPostgres ? "string_agg(e, ' ' ORDER BY e)" : "group_concat(e, ' ')")} FROM (SELECT persistence_id || sequence_number AS e FROM {Store.Address.Table(JournalSchema.Journal)} ORDER BY 1) r")!;
+    private string Rows() =>
+        (string)
+            Store.Execute(
+                $"SELECT {(Store.Address.IsPostgres ? "string_agg(e, ' ' ORDER BY e)" : "group_concat(e, ' ')")} FROM (SELECT persistence_id || sequence_number AS e FROM {Store.Address.Table(JournalSchema.Journal)} ORDER BY 1) r"
+            )!;
 }

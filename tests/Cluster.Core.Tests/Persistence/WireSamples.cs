@@ -15,7 +15,13 @@ namespace ActorCluster.Tests.Persistence;
 /// <remarks><c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.</remarks>
 internal static class WireSamples
 {
-    public static readonly WireType[] Types = [.. RoomWire.Types, .. PresenceWire.Types, .. MediaCallWire.Types, .. JsonWire.Types];
+    public static readonly WireType[] Types =
+    [
+        .. RoomWire.Types,
+        .. PresenceWire.Types,
+        .. MediaCallWire.Types,
+        .. JsonWire.Types,
+    ];
 
     private static readonly CommandId s_id = new(new ClientId(new UInt128(101, 102)), 103);
 
@@ -31,10 +37,17 @@ internal static class WireSamples
     private static readonly MediaPlace s_place = new("node7", 107, "least load");
 
     private static readonly ConferenceState s_state = new(
-        "ann", s_plan, true, true, true,
-        [.. Each<PersonStanding>("None Here Waiting Welcome Removed")
-            .Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true))],
-        s_place)
+        "ann",
+        s_plan,
+        true,
+        true,
+        true,
+        [
+            .. Each<PersonStanding>("None Here Waiting Welcome Removed")
+                .Select(standing => new Person("bob", standing, 8, true, true, true, MediaKinds.Camera, true)),
+        ],
+        s_place
+    )
     {
         IsPinned = true,
     };
@@ -42,17 +55,31 @@ internal static class WireSamples
     private static readonly PersonPresence[] s_people =
     [
         .. Each<Availability>("Available Away Busy DoNotDisturb Invisible")
-            .Select(show => new PersonPresence("ann", true) { Show = show, Text = "text", LastSeen = DateTimeOffset.FromUnixTimeMilliseconds(109) }),
+            .Select(show => new PersonPresence("ann", true)
+            {
+                Show = show,
+                Text = "text",
+                LastSeen = DateTimeOffset.FromUnixTimeMilliseconds(109),
+            }),
     ];
 
-    private static readonly RoomAct[] s_roomActs = Each<RoomAct>("Invite Remove Ban Forgive Owner Moderator Member Guest Title Topic Close Open");
+    private static readonly RoomAct[] s_roomActs = Each<RoomAct>(
+        "Invite Remove Ban Forgive Owner Moderator Member Guest Title Topic Close Open"
+    );
 
-    private static readonly ConferenceAct[] s_conferenceActs =
-        Each<ConferenceAct>("Start End Lock Unlock Pin Unpin Admit Remove Host Unhost Mute Unmute Hand Unhand Send");
+    private static readonly ConferenceAct[] s_conferenceActs = Each<ConferenceAct>(
+        "Start End Lock Unlock Pin Unpin Admit Remove Host Unhost Mute Unmute Hand Unhand Send"
+    );
 
     private static readonly RoomEvent[] s_events =
     [
-        new CreatedEvent("ann") { IsAttended = true, IsOwned = true, Title = "title", Topic = "topic" },
+        new CreatedEvent("ann")
+        {
+            IsAttended = true,
+            IsOwned = true,
+            Title = "title",
+            Topic = "topic",
+        },
         new JoinedEvent("bob") { IsAttended = true },
         new LeftEvent("eve"),
         new SaidEvent("ann", "こんにちは")
@@ -75,7 +102,13 @@ internal static class WireSamples
 
     private static readonly RoomCommand[] s_commands =
     [
-        new CreateCommand("ann") { IsAttended = true, Title = "title", Topic = "topic", IsAdmin = true },
+        new CreateCommand("ann")
+        {
+            IsAttended = true,
+            Title = "title",
+            Topic = "topic",
+            IsAdmin = true,
+        },
         new JoinCommand("bob") { IsAttended = true },
         new LeaveCommand("eve"),
         new SayCommand("ann", "text") { Reply = 17, Files = ["one", "two"] },
@@ -103,30 +136,48 @@ internal static class WireSamples
         new RoomSnapshot(
             "ann",
             [.. Each<RoomRole>("Guest Member Moderator Owner").Select(role => new RoomMember("bob", 25, role))],
-            [new ClientCommands(s_id.Client, 26, 27, [.. s_commands.Select(command => new ExecutedCommand(28, 29, 30, command.Mark))])],
-            s_state)
+            [
+                new ClientCommands(
+                    s_id.Client,
+                    26,
+                    27,
+                    [.. s_commands.Select(command => new ExecutedCommand(28, 29, 30, command.Mark))]
+                ),
+            ],
+            s_state
+        )
         {
             Charter = new RoomCharter(true, true, ["eve"], ["kim"]),
             Messages = 31,
         },
         .. s_commands.Select(command => new RoomCall("raku", 32, command, s_id, -1) { Trace = "trace" }),
         new EntityCallBundle([.. s_commands.Take(2).Select(command => new RoomCall("raku", 33, command, s_id, 34))]),
-        .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(room => new RoomQuery(room, 35, "ann", true)),
+        .. ((string[])[RoomKey.Private("id"), RoomKey.Direct("bob", "ann"), ConferenceKey.Of("board")]).Select(
+            room => new RoomQuery(room, 35, "ann", true)
+        ),
         new EntitySubscribe("raku", true) { Attending = ["ann"] },
         new RoomTyping("raku", "ann"),
         new EntitySubscribed("raku", 36, 37),
-        new EntityAnswers(
-        [
+        new EntityAnswers([
             .. Each<RoomRefusal>(
-                "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed " +
-                "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile")
+                    "None NotInRoom RoomExists TextTooLong RoomFull Waiting Locked Ended Removed NotHost NobodyThere LastHost MediaNotAllowed "
+                        + "NotInvited NotAllowed Closed LastOwner NoSuchMessage TooManyReactions NoSuchFile"
+                )
                 .Select(refusal => new EntityAnswer(38, new RoomReply(refusal, 39, 40) { Head = 41, Since = 42 })),
             new EntityAnswer(43, new MembershipStatus(44, 45, 46, s_state) { ReadsFrom = 47, IsClosed = true }),
             .. Each<HostFailure>("Busy Unavailable StoreUnavailable Timeout OutOfOrder TooOld Faulted NotHosted IdUsed")
                 .Select(kind => new EntityAnswer(48, null, new EntityFailure(kind, "why"))),
         ]),
-        new EntityEvents("raku", [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]),
-        new PresenceAnnouncement("b1", new UniqueAddress(Address.Parse("akka.tcp://collab@127.0.0.1:4100"), 52), 53, ["ann"]),
+        new EntityEvents(
+            "raku",
+            [.. s_events.Select((happened, i) => new RoomItem(49 + i, happened, 50) { MembersAfter = 51 })]
+        ),
+        new PresenceAnnouncement(
+            "b1",
+            new UniqueAddress(Address.Parse("akka.tcp://collab@127.0.0.1:4100"), 52),
+            53,
+            ["ann"]
+        ),
         new PresenceQuestion("b2", 54, ["ann"]),
         new PresenceWord("b3", 55, "ann", Availability.Busy, "text"),
         new PresenceAnswer(56, s_people),
@@ -135,13 +186,14 @@ internal static class WireSamples
         new PresenceNotice("b6", "eve"),
         new PresenceRequest("b7"),
         .. s_requests.Select(request => new MediaCall("board", "ann", 59, request)),
-        .. Each<MediaFailure>("Refused NotThere Full Unavailable").Select(failure => new MediaReply("sdp")
-        {
-            IsNew = true,
-            Sections = [new MediaSection("1", new MediaStream("bob", MediaKind.Camera))],
-            Failure = failure,
-            Text = "why",
-        }),
+        .. Each<MediaFailure>("Refused NotThere Full Unavailable")
+            .Select(failure => new MediaReply("sdp")
+            {
+                IsNew = true,
+                Sections = [new MediaSection("1", new MediaStream("bob", MediaKind.Camera))],
+                Failure = failure,
+                Text = "why",
+            }),
         new MediaLeaves("board", 60, true) { To = "node2" },
     ];
 
@@ -151,7 +203,12 @@ internal static class WireSamples
         LinkGeneration = 62,
         People =
         [
-            new Person("bob") { ReadsFrom = 63, Device = 64, IsAdmin = true },
+            new Person("bob")
+            {
+                ReadsFrom = 63,
+                Device = 64,
+                IsAdmin = true,
+            },
             new Person("eve") { ComesMuted = true },
             new Person("kim") { ReadsAfterEnd = true },
             new Person("lee") { IsGuest = true },
@@ -161,7 +218,13 @@ internal static class WireSamples
 
     private static readonly RoomEvent[] s_laterEvents =
     [
-        new CreatedEvent("ann") { Type = "ticket", Data = "[65]", Device = 66, IsAdmin = true },
+        new CreatedEvent("ann")
+        {
+            Type = "ticket",
+            Data = "[65]",
+            Device = 66,
+            IsAdmin = true,
+        },
         new JoinedEvent("bob") { Device = 67, IsAdmin = true },
         new LeftEvent("eve") { IsReplaced = true },
         new SaidEvent("", "text") { Type = "order", Data = "[68]" },
@@ -170,14 +233,25 @@ internal static class WireSamples
         new PinnedEvent("ann", 72, true),
         new BlockedEvent("ann", true),
         new ConferenceEvent.Waits("bob") { IsGuest = true },
-        .. Each<ConferenceAct>("Invite RevokeLinks").Select(act => new ConferenceEvent.Did("ann", act, "bob", MediaKinds.None)),
+        .. Each<ConferenceAct>("Invite RevokeLinks")
+            .Select(act => new ConferenceEvent.Did("ann", act, "bob", MediaKinds.None)),
     ];
 
     private static readonly RoomCommand[] s_laterCommands =
     [
-        new CreateCommand("ann") { Type = "ticket", Data = "[73]", Device = 74 },
+        new CreateCommand("ann")
+        {
+            Type = "ticket",
+            Data = "[73]",
+            Device = 74,
+        },
         new JoinCommand("bob") { Device = 75, GuestLink = 76 },
-        new SayCommand("ann", "text") { Type = "order", Data = "[77]", MarkAsSent = 78 },
+        new SayCommand("ann", "text")
+        {
+            Type = "order",
+            Data = "[77]",
+            MarkAsSent = 78,
+        },
         new EditCommand("ann", 79, "new text") { Data = "[80]" },
         new SetDataCommand("ann", "ticket", "[81]"),
         new PinCommand("ann", 82, true),
@@ -196,35 +270,63 @@ internal static class WireSamples
         .. s_laterCommands.Select(command => new RoomCall("raku", 88, command, s_id, 89)),
         new RoomSnapshot("ann", [], [], s_laterState),
         new RoomSnapshot(
-            "ann", [],
-            [new ClientCommands(s_id.Client, 90, 91, [.. s_laterCommands.Select(command => new ExecutedCommand(92, 93, 94, command.Mark))])],
-            new PinnedMessages([95, 300]))
+            "ann",
+            [],
+            [
+                new ClientCommands(
+                    s_id.Client,
+                    90,
+                    91,
+                    [.. s_laterCommands.Select(command => new ExecutedCommand(92, 93, 94, command.Mark))]
+                ),
+            ],
+            new PinnedMessages([95, 300])
+        )
         {
-            Charter = new RoomCharter(true, false, [], ["kim"]) { InvitedBy = ["ann"], FormerGuests = ["lee"], LastOwner = "max", Blockers = ["bob"] },
+            Charter = new RoomCharter(true, false, [], ["kim"])
+            {
+                InvitedBy = ["ann"],
+                FormerGuests = ["lee"],
+                LastOwner = "max",
+                Blockers = ["bob"],
+            },
         },
-        new EntityAnswers(
-        [
-            .. Each<RoomRefusal>("Filtered Blocked LinkRevoked").Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
+        new EntityAnswers([
+            .. Each<RoomRefusal>("Filtered Blocked LinkRevoked")
+                .Select(refusal => new EntityAnswer(96, new RoomReply(refusal, 97, 98))),
             .. Each<ReplyRemark>("AlreadyIn HostAway")
-                .Select(remark => new EntityAnswer(99, new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark })),
-            new EntityAnswer(113, new MembershipStatus(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }),
+                .Select(remark => new EntityAnswer(
+                    99,
+                    new RoomReply(RoomRefusal.None, 110, 111) { ReadsFrom = 112, Remark = remark }
+                )),
+            new EntityAnswer(
+                113,
+                new MembershipStatus(114, 115, 116, new PinnedMessages([117])) { HeadAt = 118, ReadsAfterEnd = true }
+            ),
         ]),
-        new EntityBatch(119,
-        [
-            new RoomCall("raku", 120, s_laterCommands[0], s_id, 121),
-            new EntityCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
-            new RoomQuery("raku", 124, "ann", true),
-            new EntitySubscribe("raku", true),
-            new EntityAnswers([new EntityAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
-            new EntityEvents("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
-            new EntitySubscribed("raku", 130, 131),
-            new RoomTyping("raku", "ann"),
-            new SubscriptionEnded("gone"),
-            new LocateEntity("sought"),
-        ]),
+        new EntityBatch(
+            119,
+            [
+                new RoomCall("raku", 120, s_laterCommands[0], s_id, 121),
+                new EntityCallBundle([new RoomCall("raku", 122, s_laterCommands[1], s_id, 123)]),
+                new RoomQuery("raku", 124, "ann", true),
+                new EntitySubscribe("raku", true),
+                new EntityAnswers([new EntityAnswer(125, new RoomReply(RoomRefusal.None, 126, 127))]),
+                new EntityEvents("raku", [new RoomItem(128, s_laterEvents[0], 129)]),
+                new EntitySubscribed("raku", 130, 131),
+                new RoomTyping("raku", "ann"),
+                new SubscriptionEnded("gone"),
+                new LocateEntity("sought"),
+            ]
+        ),
         new LocateEntity("raku"),
         new EntityLocated("raku"),
-        new MediaCall("board", "ann", 132, new MediaRequest.Subscribe([new MediaStream("bob", MediaKind.Camera)]) { Small = ["bob"] }),
+        new MediaCall(
+            "board",
+            "ann",
+            132,
+            new MediaRequest.Subscribe([new MediaStream("bob", MediaKind.Camera)]) { Small = ["bob"] }
+        ),
     ];
 
     private static readonly MediaPlace s_relayedPlace = s_place with { HasRelays = true };
@@ -235,7 +337,10 @@ internal static class WireSamples
 
     private static readonly JsonCall s_entityCall = new("/auction/lot", 134, s_id, s_json, "ann") { Trace = "trace" };
 
-    private static readonly DraftChanged s_draft = new("raku", 135, 136, new Piece(137, 138, "text")) { IsReminder = true };
+    private static readonly DraftChanged s_draft = new("raku", 135, 136, new Piece(137, 138, "text"))
+    {
+        IsReminder = true,
+    };
 
     private static readonly RoomEvent[] s_eventsOf030 =
     [
@@ -254,7 +359,12 @@ internal static class WireSamples
     private static readonly RoomCommand[] s_commandsOf030 =
     [
         new EraseCommand("ann") { UpTo = 142, Kept = Gains.Membership },
-        new SayCommand("ann", "") { IsStreamed = true, MarkAsSent = 143, HasKey = true },
+        new SayCommand("ann", "")
+        {
+            IsStreamed = true,
+            MarkAsSent = 143,
+            HasKey = true,
+        },
         new AppendCommand("ann", 144, new Piece(145, 146, "text")) { IsStored = true },
         new EndStreamCommand("ann", 147, StreamState.Complete) { Version = 148 },
         new ManageCommand("ann", RoomAct.Invite, "bob") { Renews = true },
@@ -266,53 +376,103 @@ internal static class WireSamples
         .. OfE811d33,
         .. s_eventsOf030.Select(happened => new StoredEvent(happened, 149, s_id, 150)),
         .. s_commandsOf030.Select(command => new RoomCall("raku", 151, command, s_id, 152)),
-        new RoomSnapshot("ann", [], [], s_state with
-        {
-            Next = "next",
-            People = [new Person("bob") { IsOnStage = true, Zone = "branch", Server = s_relayedPlace }],
-        }),
+        new RoomSnapshot(
+            "ann",
+            [],
+            [],
+            s_state with
+            {
+                Next = "next",
+                People =
+                [
+                    new Person("bob")
+                    {
+                        IsOnStage = true,
+                        Zone = "branch",
+                        Server = s_relayedPlace,
+                    },
+                ],
+            }
+        ),
         new RoomSnapshot("ann", [], [], null)
         {
-            Charter = new RoomCharter(true, false, [], []) { FirstReadable = [("bob", 153)], OpenMessages = [(154, "ann")] },
+            Charter = new RoomCharter(true, false, [], [])
+            {
+                FirstReadable = [("bob", 153)],
+                OpenMessages = [(154, "ann")],
+            },
         },
         new RoomQuery("raku", 155, "ann", true) { Part = new StatePart(true, "after") },
         new EntitySubscribe("raku", false) { Watching = ["ann"] },
         s_draft,
         new DraftWanted("raku", 156),
-        new EntityAnswers(
-        [
-            .. Each<RoomRefusal>("NotOnStage NoRaisedHand NotOpen StillOpen WrongPiece TooManyOpen").Select(refusal =>
-                new EntityAnswer(157, new RoomReply(refusal, 158, 159) { Starts = DateTimeOffset.FromUnixTimeMilliseconds(160) })),
+        new EntityAnswers([
+            .. Each<RoomRefusal>("NotOnStage NoRaisedHand NotOpen StillOpen WrongPiece TooManyOpen")
+                .Select(refusal => new EntityAnswer(
+                    157,
+                    new RoomReply(refusal, 158, 159) { Starts = DateTimeOffset.FromUnixTimeMilliseconds(160) }
+                )),
             new EntityAnswer(
-                161, new JsonResult(162) { Rejection = "TooLow", Error = "why", State = s_json.Json, HeadAt = 163, TimerDue = 164 }),
+                161,
+                new JsonResult(162)
+                {
+                    Rejection = "TooLow",
+                    Error = "why",
+                    State = s_json.Json,
+                    HeadAt = 163,
+                    TimerDue = 164,
+                }
+            ),
         ]),
-        new JsonEvent(s_json, 165, "ann") { Command = s_id, Fingerprint = 166, TimerFired = 167 },
+        new JsonEvent(s_json, 165, "ann")
+        {
+            Command = s_id,
+            Fingerprint = 166,
+            TimerFired = 167,
+        },
         new JsonSnapshot(
-            "version", s_json.Json, 168, [new ClientCommands(s_id.Client, 169, 170, [new ExecutedCommand(171, 172, 173, 174)])]),
+            "version",
+            s_json.Json,
+            168,
+            [new ClientCommands(s_id.Client, 169, 170, [new ExecutedCommand(171, 172, 173, 174)])]
+        ),
         s_entityCall,
         new JsonQuery("/auction/lot", 175, true),
-        new EntityBatch(176,
-        [
-            s_entityCall, s_draft, new JsonQuery("/auction/lot", 177, true),
-            new EntityEvents("/auction/lot", [new JsonItem(178, 179, s_json, "ann")]),
-        ]),
+        new EntityBatch(
+            176,
+            [
+                s_entityCall,
+                s_draft,
+                new JsonQuery("/auction/lot", 177, true),
+                new EntityEvents("/auction/lot", [new JsonItem(178, 179, s_json, "ann")]),
+            ]
+        ),
         new PresenceWord("b8", 180, "ann", Availability.Available, "") { Erases = true },
         new ReadNews([new ReadMark("ann", "raku", 181)]),
         new MediaCall("board", "ann", 182, new MediaRequest.Stop()) { Head = 183 },
-        new RelayCall("board", 184, [s_camera], [new RelayTarget("source", "127.0.0.1", 185, 186, 187) { IsSmall = true }], ["source"]),
+        new RelayCall(
+            "board",
+            184,
+            [s_camera],
+            [new RelayTarget("source", "127.0.0.1", 185, 186, 187) { IsSmall = true }],
+            ["source"]
+        ),
         new RelayReply([new RelaySource(s_camera, "source", new RtpFormat(true, 3, 4))], MediaFailure.Full, "why"),
         new ServerWanted("board", "ann", "branch"),
         new RelayFailed("board", 188, 189),
     ];
 
     /// <summary>The lines of a release's <c>wire.txt</c>, as this build writes them.</summary>
-    public static IEnumerable<string> LinesOf(string release) => (release switch
-    {
-        "54aa57a" => Of54aa57a,
-        "e811d33" => OfE811d33,
-        "5bcfbd38" => Of5bcfbd38,
-        _ => throw new ArgumentException($"There are no samples for {release}.", nameof(release)),
-    }).Select(LineOf);
+    public static IEnumerable<string> LinesOf(string release) =>
+        (
+            release switch
+            {
+                "54aa57a" => Of54aa57a,
+                "e811d33" => OfE811d33,
+                "5bcfbd38" => Of5bcfbd38,
+                _ => throw new ArgumentException($"There are no samples for {release}.", nameof(release)),
+            }
+        ).Select(LineOf);
 
     /// <summary>The manifest and the bytes.</summary>
     public static string LineOf(object value)

@@ -5,7 +5,15 @@ namespace ActorCluster.Tests.Placement;
 public sealed class MediaRoomTests
 {
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch.AddDays(20_000);
-    private static readonly MediaRoom s_expected = new() { Conference = "c", Node = "a", IncarnationId = 1, People = 10, IsAnnounced = true, Reserved = MediaUse.Expected(10).Units };
+    private static readonly MediaRoom s_expected = new()
+    {
+        Conference = "c",
+        Node = "a",
+        IncarnationId = 1,
+        People = 10,
+        IsAnnounced = true,
+        Reserved = MediaUse.Expected(10).Units,
+    };
 
     [Theory]
     [InlineData(0, 15, 0, 1.0)] // Nobody has come yet: all that is reserved counts.
@@ -18,7 +26,12 @@ public sealed class MediaRoomTests
     [InlineData(1, 60, 2, 0.52)] // An old report is worth half after two minutes.
     [InlineData(1, 60, 60, 1.0)]
     [InlineData(14, 60, 60, 1.52)] // More came than were expected.
-    public void People_take_the_place_of_their_reservation(int present, int minutesOpen, int minutesSinceReport, double share)
+    public void People_take_the_place_of_their_reservation(
+        int present,
+        int minutesOpen,
+        int minutesSinceReport,
+        double share
+    )
     {
         var placedAt = s_now.AddMinutes(-minutesOpen);
         var room = (s_expected with { PlacedAt = placedAt }).Seen(MediaUse.Expected(present), placedAt);
@@ -29,13 +42,20 @@ public sealed class MediaRoomTests
     public void Where_nobody_said_how_many_will_come_half_of_who_is_missing_after_a_minute_does_not_come()
     {
         var opened = (s_expected with { IsAnnounced = false }).Seen(MediaUse.Expected(1), s_now);
-        Assert.Equal((s_expected.Reserved + opened.Present) / 2, opened.UnitsAt(s_now.AddMinutes(1), s_now.AddMinutes(1)), 2);
+        Assert.Equal(
+            (s_expected.Reserved + opened.Present) / 2,
+            opened.UnitsAt(s_now.AddMinutes(1), s_now.AddMinutes(1)),
+            2
+        );
     }
 
     [Fact]
     public void The_most_that_were_there_are_remembered()
     {
         var room = s_expected.Seen(MediaUse.Expected(6), s_now).Seen(MediaUse.Expected(2), s_now);
-        Assert.Equal((6, MediaUse.Expected(6).Units, MediaUse.Expected(2).Units), (room.MostPeople, room.Most, room.Present));
+        Assert.Equal(
+            (6, MediaUse.Expected(6).Units, MediaUse.Expected(2).Units),
+            (room.MostPeople, room.Most, room.Present)
+        );
     }
 }

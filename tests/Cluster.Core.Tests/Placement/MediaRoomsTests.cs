@@ -10,7 +10,9 @@ namespace ActorCluster.Tests.Placement;
 public sealed class SqliteMediaRoomsTests() : MediaRoomsTests(new TestStore());
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresMediaRoomsTests(PostgresMediaRoomsTests.Server server) : MediaRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresMediaRoomsTests.Server>
+public sealed class PostgresMediaRoomsTests(PostgresMediaRoomsTests.Server server)
+    : MediaRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))),
+        IClassFixture<PostgresMediaRoomsTests.Server>
 {
     public sealed class Server : IDisposable
     {
@@ -30,13 +32,19 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     private protected MediaRoomsTests(TestStore store)
     {
         _store = store;
-        string[] placement = [.. PlacementSchema.Statements(store.Address), .. PlacementSchema.ForRelays(store.Address)];
-        foreach (var statement in (string[])[.. NodeSchema.Statements(store.Address), .. placement]) store.Execute(statement);
+        string[] placement =
+        [
+            .. PlacementSchema.Statements(store.Address),
+            .. PlacementSchema.ForRelays(store.Address),
+        ];
+        foreach (var statement in (string[])[.. NodeSchema.Statements(store.Address), .. placement])
+            store.Execute(statement);
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var rooms in _open) await rooms.DisposeAsync();
+        foreach (var rooms in _open)
+            await rooms.DisposeAsync();
         _store.Dispose();
         GC.SuppressFinalize(this);
     }
@@ -45,7 +53,9 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     public async Task Nodes_that_choose_at_the_same_moment_see_each_others_choice()
     {
         var nodes = await StartAsync("a", "b", "c");
-        var placed = await Task.WhenAll(Enumerable.Range(0, 30).Select(i => nodes[i % 3].PlaceAsync(new PlacementRequest($"{i}", 5))));
+        var placed = await Task.WhenAll(
+            Enumerable.Range(0, 30).Select(i => nodes[i % 3].PlaceAsync(new PlacementRequest($"{i}", 5)))
+        );
         Assert.Equal(["a 10", "b 10", "c 10"], placed.CountBy(p => p.Node!).Select(n => $"{n.Key} {n.Value}").Order());
     }
 
@@ -56,7 +66,13 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var relays = new Dictionary<string, int> { ["large"] = 7 };
         Assert.Null((await nodes[0].PlaceAsync(new PlacementRequest("large", 30))).Node);
         foreach (var life in (long[])[1, 2])
-            await nodes[0].ReportAsync(new MediaReport(life, MediaServerState.Serves, new Dictionary<string, MediaUse>()) { Relays = relays });
+            await nodes[0]
+                .ReportAsync(
+                    new MediaReport(life, MediaServerState.Serves, new Dictionary<string, MediaUse>())
+                    {
+                        Relays = relays,
+                    }
+                );
         var home = await nodes[0].PlaceAsync(new PlacementRequest("large", 30));
         Assert.True(home.HasRelays);
 
@@ -65,13 +81,22 @@ public abstract class MediaRoomsTests : IAsyncDisposable
 
         Assert.Equal(assignment.Parts.Select(part => Math.Round(part.Units / 1_650, 6)), await LoadsAsync());
         Assert.Equal(2, assignment.Parts.Length);
-        var draining = new MediaReport(3 - home.IncarnationId, MediaServerState.Drains, new Dictionary<string, MediaUse>()) { Relays = relays };
+        var draining = new MediaReport(
+            3 - home.IncarnationId,
+            MediaServerState.Drains,
+            new Dictionary<string, MediaUse>()
+        )
+        {
+            Relays = relays,
+        };
         Assert.Equal("large", Assert.Single(await nodes[0].ReportAsync(draining)));
         await nodes[0].ReleaseAsync("large", home.IncarnationId);
         Assert.Equal([0, 0], await LoadsAsync());
 
         async Task<IEnumerable<double>> LoadsAsync() =>
-            (await nodes[0].ExplainAsync(new PlacementRequest("other"))).Candidates.Select(node => Math.Round(node.Load, 6));
+            (await nodes[0].ExplainAsync(new PlacementRequest("other"))).Candidates.Select(node =>
+                Math.Round(node.Load, 6)
+            );
     }
 
     [Fact]
@@ -81,7 +106,9 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         using var maintenance = _store.Open();
         using var analyze = maintenance.CreateCommand();
         var table = _store.Address.Table(PlacementSchema.Rooms);
-        analyze.CommandText = _store.Address.IsPostgres ? $"BEGIN; ANALYZE {table}" : $"BEGIN; SELECT count(*) FROM {table}";
+        analyze.CommandText = _store.Address.IsPostgres
+            ? $"BEGIN; ANALYZE {table}"
+            : $"BEGIN; SELECT count(*) FROM {table}";
         await analyze.ExecuteNonQueryAsync();
 
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("standup", 5))).Node);
@@ -103,7 +130,8 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     public async Task What_was_only_asked_takes_no_place()
     {
         var nodes = await StartAsync("a", "b");
-        for (var i = 0; i < 3; i++) Assert.Equal("a", (await nodes[0].ExplainAsync(new PlacementRequest("c", 20))).Node);
+        for (var i = 0; i < 3; i++)
+            Assert.Equal("a", (await nodes[0].ExplainAsync(new PlacementRequest("c", 20))).Node);
         Assert.Equal(0, (await nodes[0].ExplainAsync(new PlacementRequest("c", 20))).Candidates[0].Conferences);
     }
 
@@ -112,7 +140,14 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     {
         var nodes = await StartAsync("a", "b");
         await nodes[0].PlaceAsync(new PlacementRequest("c", 4));
-        await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.Serves, new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(12) }));
+        await nodes[0]
+            .ReportAsync(
+                new MediaReport(
+                    1,
+                    MediaServerState.Serves,
+                    new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(12) }
+                )
+            );
         _store.Execute($"UPDATE {_store.Address.Table("ac_life")} SET state = 'Out' WHERE id = 1");
 
         var anew = await nodes[1].PlaceAsync(new PlacementRequest("c"));
@@ -124,7 +159,14 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     {
         var nodes = await StartAsync("a", "b");
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
-        await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.Serves, new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(12) }));
+        await nodes[0]
+            .ReportAsync(
+                new MediaReport(
+                    1,
+                    MediaServerState.Serves,
+                    new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(12) }
+                )
+            );
         await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.None, new Dictionary<string, MediaUse>()));
 
         var anew = await nodes[0].PlaceAsync(new PlacementRequest("c", 4));
@@ -135,12 +177,24 @@ public abstract class MediaRoomsTests : IAsyncDisposable
     public async Task People_who_have_just_moved_fill_their_new_node_before_it_reports()
     {
         var nodes = await StartAsync("a", "b");
-        foreach (var name in (string[])["c", "d"]) await nodes[0].PlaceAsync(new PlacementRequest(name));
+        foreach (var name in (string[])["c", "d"])
+            await nodes[0].PlaceAsync(new PlacementRequest(name));
         await nodes[0].MoveAsync("d", "a");
-        await nodes[0].ReportAsync(new MediaReport(1, MediaServerState.Drains, new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(20), ["d"] = MediaUse.Expected(20) }));
+        await nodes[0]
+            .ReportAsync(
+                new MediaReport(
+                    1,
+                    MediaServerState.Drains,
+                    new Dictionary<string, MediaUse> { ["c"] = MediaUse.Expected(20), ["d"] = MediaUse.Expected(20) }
+                )
+            );
 
         Assert.Equal("b", (await nodes[0].MoveAsync("c")).Node);
-        Assert.Contains("b has 510 of 1650 units free", (await nodes[0].MoveAsync("d")).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "b has 510 of 1650 units free",
+            (await nodes[0].MoveAsync("d")).Reason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -165,7 +219,14 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         for (var week = 1; week <= 5; week++)
         {
             var placed = await nodes[0].PlaceAsync(new PlacementRequest($"all-hands-{week}"));
-            await nodes[0].ReportAsync(new MediaReport(placed.IncarnationId, MediaServerState.Serves, new Dictionary<string, MediaUse> { [$"all-hands-{week}"] = MediaUse.Expected(25) }));
+            await nodes[0]
+                .ReportAsync(
+                    new MediaReport(
+                        placed.IncarnationId,
+                        MediaServerState.Serves,
+                        new Dictionary<string, MediaUse> { [$"all-hands-{week}"] = MediaUse.Expected(25) }
+                    )
+                );
             await nodes[1].ReleaseAsync($"all-hands-{week}", placed.IncarnationId);
             await nodes[1].ReleaseAsync($"all-hands-{week}", placed.IncarnationId); // Its first answer may have been lost.
         }
@@ -199,23 +260,39 @@ public abstract class MediaRoomsTests : IAsyncDisposable
         var rooms = _store.Address.Table(PlacementSchema.Rooms);
         _store.Execute($"ALTER TABLE {rooms} RENAME TO gone");
         await Assert.ThrowsAsync<StoreUnavailableException>(() => nodes[0].PlaceAsync(new PlacementRequest("c", 4)));
-        _store.Execute($"ALTER TABLE {(_store.Address.IsPostgres ? _store.Address.Table("gone") : "gone")} RENAME TO {PlacementSchema.Rooms}");
+        _store.Execute(
+            $"ALTER TABLE {(_store.Address.IsPostgres ? _store.Address.Table("gone") : "gone")} RENAME TO {PlacementSchema.Rooms}"
+        );
         Assert.Equal("a", (await nodes[0].PlaceAsync(new PlacementRequest("c", 4))).Node);
     }
 
     /// <summary>Members with a media server, numbered from 1; each has its own connection.</summary>
     private async Task<MediaRooms[]> StartAsync(params string[] names)
     {
-        var nodes = names.Select(_ => new MediaRooms(_store.Address, PlacementRules.Default with { Hosts = [.. names] }, new FirstOfAll(), _time)).ToArray();
+        var nodes = names
+            .Select(_ => new MediaRooms(
+                _store.Address,
+                PlacementRules.Default with
+                {
+                    Hosts = [.. names],
+                },
+                new FirstOfAll(),
+                _time
+            ))
+            .ToArray();
         _open.AddRange(nodes);
         for (var i = 0; i < names.Length; i++)
         {
             _store.Execute(
                 $"""
-                INSERT INTO {_store.Address.Table("ac_life")}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
+                INSERT INTO {_store.Address.Table(
+                    "ac_life"
+                )}(id, name, address, uid, url, description, roles, zone, capacity, cluster, pulse, state, place, why)
                 VALUES({i + 1}, '{names[i]}', '', 0, '', '', '', '', 1, 'c1', 0, 'In', {i + 1}, '')
-                """);
-            await nodes[i].ReportAsync(new MediaReport(i + 1, MediaServerState.Serves, new Dictionary<string, MediaUse>()));
+                """
+            );
+            await nodes[i]
+                .ReportAsync(new MediaReport(i + 1, MediaServerState.Serves, new Dictionary<string, MediaUse>()));
         }
         return nodes;
     }

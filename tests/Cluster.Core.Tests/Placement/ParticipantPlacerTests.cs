@@ -13,8 +13,11 @@ public sealed class ParticipantPlacerTests
     [InlineData("hq1 branch1", "hq*2 rome*2", "hq1 4")]
     [InlineData("hq1 branch1 rome1", "hq branch rome hq branch rome", "hq1 2, branch1 2, rome1 2")]
     [InlineData("hq1", "hq*30", "hq1 30")]
-    public void Participants_use_a_server_in_their_zone_where_that_saves_a_link(string nodes, string arrivals, string servers) =>
-        Assert.Equal(servers, Describe(new Call(nodes).Join(arrivals)));
+    public void Participants_use_a_server_in_their_zone_where_that_saves_a_link(
+        string nodes,
+        string arrivals,
+        string servers
+    ) => Assert.Equal(servers, Describe(new Call(nodes).Join(arrivals)));
 
     [Fact]
     public void A_relay_is_counted_once_however_many_receive_it()
@@ -32,14 +35,24 @@ public sealed class ParticipantPlacerTests
         var call = new Call("hq1 hq2 hq3");
         Assert.True(MediaUse.Expected(42).Units > 2 * MediaUse.UnitsPerCapacity);
 
-        Assert.All(Enumerable.Range(0, 42), _ => Assert.All(call.Join("hq").Parts, part => Assert.InRange(part.Units, 1, MediaUse.UnitsPerCapacity)));
+        Assert.All(Enumerable.Range(0, 42), _ =>
+            Assert.All(call.Join("hq").Parts, part => Assert.InRange(part.Units, 1, MediaUse.UnitsPerCapacity))
+        );
         Assert.InRange(call.Moves, 0, 42 / 3);
     }
 
     [Fact]
     public void A_small_conference_is_not_split_because_others_fill_its_server()
     {
-        var other = new MediaRoom { Conference = "other", Node = "hq1", IncarnationId = 1, People = 25, Reserved = 1_600, IsAnnounced = true };
+        var other = new MediaRoom
+        {
+            Conference = "other",
+            Node = "hq1",
+            IncarnationId = 1,
+            People = 25,
+            Reserved = 1_600,
+            IsAnnounced = true,
+        };
         Assert.Equal("hq1 5", Describe(new Call("hq1 hq2") { Others = [other] }.Join("hq*5")));
     }
 
@@ -56,7 +69,10 @@ public sealed class ParticipantPlacerTests
 
     [Fact]
     public void A_newcomer_gets_in_if_the_link_carries_their_whole_zone_by_relays() =>
-        Assert.Equal("hq1 2, branch1 3", Describe(new Call("hq1 branch1") { Links = "hq/branch=4.5" }.Join("hq*2 branch*3")));
+        Assert.Equal(
+            "hq1 2, branch1 3",
+            Describe(new Call("hq1 branch1") { Links = "hq/branch=4.5" }.Join("hq*2 branch*3"))
+        );
 
     [Theory]
     [InlineData(false, "hq1 6")]
@@ -87,7 +103,10 @@ public sealed class ParticipantPlacerTests
         {
             var random = new Random(seed);
             var capacity = random.Next(2, 60);
-            var call = new Call(string.Join(' ', Enumerable.Range(1, random.Next(1, 5)).Select(i => $"{Zone()}{i}"))) { Links = $"a/b={capacity}" };
+            var call = new Call(string.Join(' ', Enumerable.Range(1, random.Next(1, 5)).Select(i => $"{Zone()}{i}")))
+            {
+                Links = $"a/b={capacity}",
+            };
             for (var i = random.Next(1, 50); i > 0; i--)
             {
                 var assignment = call.Join(Zone(), new MediaUse(1, random.Next(2), random.Next(2), 0));
@@ -95,7 +114,8 @@ public sealed class ParticipantPlacerTests
                 Assert.InRange(Mbit(assignment, "a", "b"), 0, capacity + 1e-6);
             }
 
-            for (var i = 0; i < 3; i++) call.Decide();
+            for (var i = 0; i < 3; i++)
+                call.Decide();
             var moves = call.Moves;
             call.Decide();
             Assert.True(moves == call.Moves, $"Seed {seed} goes on moving participants.");
@@ -104,10 +124,15 @@ public sealed class ParticipantPlacerTests
         }
     }
 
-    private static string Describe(Assignment assignment) => string.Join(", ", assignment.Parts.Select(part => $"{part.Node} {part.People}"));
+    private static string Describe(Assignment assignment) =>
+        string.Join(", ", assignment.Parts.Select(part => $"{part.Node} {part.People}"));
 
     private static double Mbit(Assignment assignment, string one = "hq", string other = "branch") =>
-        assignment.Parts.Sum(part => part.Zone == one ? part.Traffic.GetValueOrDefault(other) : part.Zone == other ? part.Traffic.GetValueOrDefault(one) : 0);
+        assignment.Parts.Sum(part =>
+            part.Zone == one ? part.Traffic.GetValueOrDefault(other)
+            : part.Zone == other ? part.Traffic.GetValueOrDefault(one)
+            : 0
+        );
 
     private sealed class Call(string nodes)
     {
@@ -126,20 +151,35 @@ public sealed class ParticipantPlacerTests
         /// <summary>Zones such as <c>hq*3 branch</c>, one participant after the other.</summary>
         public Assignment Join(string arrivals, MediaUse? use = null)
         {
-            var zones = arrivals.Split(' ').Select(word => word.Split('*')).SelectMany(part => Enumerable.Repeat(part[0], part is [_, var n] ? int.Parse(n) : 1));
-            return zones.Select(zone =>
-            {
-                People.Add(new Attendee($"{People.Count}", zone, use ?? MediaUse.Expected(1)));
-                return Decide();
-            }).ToList()[^1];
+            var zones = arrivals
+                .Split(' ')
+                .Select(word => word.Split('*'))
+                .SelectMany(part => Enumerable.Repeat(part[0], part is [_, var n] ? int.Parse(n) : 1));
+            return zones
+                .Select(zone =>
+                {
+                    People.Add(new Attendee($"{People.Count}", zone, use ?? MediaUse.Expected(1)));
+                    return Decide();
+                })
+                .ToList()[^1];
         }
 
         public Assignment Decide(Func<AssignmentRequest, AssignmentRequest>? change = null)
         {
             var request = new AssignmentRequest("call", _home, People) { IsPinned = IsPinned };
-            var view = new PlacementView([.. nodes.Split(' ').Select(NodeOf)], Others, ZoneLinks.Parse(Links)!, default);
+            var view = new PlacementView(
+                [.. nodes.Split(' ').Select(NodeOf)],
+                Others,
+                ZoneLinks.Parse(Links)!,
+                default
+            );
             var assignment = ParticipantPlacer.Decide(change?.Invoke(request) ?? request, view);
-            var next = People.ConvertAll(person => person with { Server = assignment.Servers.GetValueOrDefault(person.Name)?.IncarnationId ?? 0 });
+            var next = People.ConvertAll(person =>
+                person with
+                {
+                    Server = assignment.Servers.GetValueOrDefault(person.Name)?.IncarnationId ?? 0,
+                }
+            );
             Moves += People.Where((person, i) => person.Server != 0 && person != next[i]).Count();
             People = next;
             _home = assignment.Home!.IncarnationId;

@@ -15,42 +15,73 @@ public sealed class PlacerTests
     [InlineData("a:0.95 b:0.96", 10, null)]
     [InlineData("a:0!drains", 1, null)]
     [InlineData("", 1, null)]
-    public void The_least_loaded_that_can_take_it_gets_it(string nodes, int people, string? chosen) => Assert.Equal(chosen, Decide(nodes, people).Node);
+    public void The_least_loaded_that_can_take_it_gets_it(string nodes, int people, string? chosen) =>
+        Assert.Equal(chosen, Decide(nodes, people).Node);
 
     [Fact]
     public void A_refusal_names_the_figures_and_the_mend()
     {
         var refused = Decide("a:0.9 b:0!drains", 30);
-        Assert.Equal("30 people as announced need 2010 units, and no node can take them: a has 165 of 1650 units free; b drains. Add a node, or raise Cluster:Node:Capacity where a machine has more than two cores", refused.Reason);
+        Assert.Equal(
+            "30 people as announced need 2010 units, and no node can take them: a has 165 of 1650 units free; b drains. Add a node, or raise Cluster:Node:Capacity where a machine has more than two cores",
+            refused.Reason
+        );
     }
 
     [Fact]
     public void Nobody_is_refused_by_a_guess()
     {
         var guess = TypicalSize.Expect("huge", new TypicalSize(9, 100, 13_700), TypicalSize.Unknown, View(""));
-        Assert.Equal("a", Placer.Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.9"), WeightedParticipants.Instance, null).Node);
-        Assert.Null(Placer.Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.99"), WeightedParticipants.Instance, null).Node); // Not even two would find room.
+        Assert.Equal(
+            "a",
+            Placer
+                .Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.9"), WeightedParticipants.Instance, null)
+                .Node
+        );
+        Assert.Null(
+            Placer
+                .Decide("huge-10", guess, PeopleByZone.Unknown, View("a:0.99"), WeightedParticipants.Instance, null)
+                .Node
+        ); // Not even two would find room.
     }
 
     [Fact]
-    public void A_decision_explains_itself_line_by_line() => Assert.Equal(
-        """
-        c: b, by weighted-participants for 5 people as announced (160 units)
-          a: load 0.50, 1 conference; would have load 0.60
-        * b: load 0.20, 1 conference; would have load 0.30
-          d: load 0.00, 0 conferences; drains
-        """,
-        Decide("a:0.5 b:0.2 d:0!drains", 5).ToString());
+    public void A_decision_explains_itself_line_by_line() =>
+        Assert.Equal(
+            """
+            c: b, by weighted-participants for 5 people as announced (160 units)
+              a: load 0.50, 1 conference; would have load 0.60
+            * b: load 0.20, 1 conference; would have load 0.30
+              d: load 0.00, 0 conferences; drains
+            """,
+            Decide("a:0.5 b:0.2 d:0!drains", 5).ToString()
+        );
 
     [Theory]
-    [InlineData("x", "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'x', which is no candidate")]
-    [InlineData("d", "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'd', which is no candidate")]
+    [InlineData(
+        "x",
+        "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'x', which is no candidate"
+    )]
+    [InlineData(
+        "d",
+        "x: b, by weighted-participants for 5 people as announced (160 units); mine named 'd', which is no candidate"
+    )]
     [InlineData(null, "x: b, by weighted-participants for 5 people as announced (160 units); mine left the choice")]
-    [InlineData("throw", "x: b, by weighted-participants for 5 people as announced (160 units); mine failed: out of order")]
+    [InlineData(
+        "throw",
+        "x: b, by weighted-participants for 5 people as announced (160 units); mine failed: out of order"
+    )]
     [InlineData("a", "x: a, by mine for 5 people as announced (160 units)")]
     public void A_policy_of_ones_own_costs_no_conference(string? says, string line)
     {
-        var decision = Placer.Decide("x", ExpectedSize.Said(5), PeopleByZone.Unknown, View("a:0.5 b:0.2 d:0!drains"), new Mine(says), null);
+        var decision = Placer.Decide(
+            "x",
+            ExpectedSize.Said(5),
+            PeopleByZone.Unknown,
+            View("a:0.5 b:0.2 d:0!drains"),
+            new Mine(says),
+            null
+        );
         Assert.Equal(line, decision.ToString().Split('\n')[0]);
     }
 
@@ -58,7 +89,21 @@ public sealed class PlacerTests
     public void Equals_are_drawn()
     {
         var random = new Random(1);
-        var drawn = Enumerable.Range(0, 300).Select(_ => Placer.Decide("x", ExpectedSize.Said(5), PeopleByZone.Unknown, View("a:0 b:0 c:0"), WeightedParticipants.Instance, random).Node!).CountBy(n => n);
+        var drawn = Enumerable
+            .Range(0, 300)
+            .Select(_ =>
+                Placer
+                    .Decide(
+                        "x",
+                        ExpectedSize.Said(5),
+                        PeopleByZone.Unknown,
+                        View("a:0 b:0 c:0"),
+                        WeightedParticipants.Instance,
+                        random
+                    )
+                    .Node!
+            )
+            .CountBy(n => n);
         Assert.All(drawn, n => Assert.InRange(n.Value, 70, 130));
     }
 
@@ -68,26 +113,89 @@ public sealed class PlacerTests
         for (var seed = 0; seed < 500; seed++)
         {
             var random = new Random(seed);
-            var nodes = string.Join(' ', Enumerable.Range(0, random.Next(1, 8)).Select(i => string.Create(CultureInfo.InvariantCulture, $"n{i}:{random.NextDouble():0.00}*{random.Next(1, 5)}{(random.Next(5) == 0 ? "!drains" : "")}")));
-            var decision = Placer.Decide("x", ExpectedSize.Said(random.Next(1, 60)), PeopleByZone.Unknown, View(nodes), WeightedParticipants.Instance, random);
+            var nodes = string.Join(
+                ' ',
+                Enumerable
+                    .Range(0, random.Next(1, 8))
+                    .Select(i =>
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"n{i}:{random.NextDouble():0.00}*{random.Next(1, 5)}{(random.Next(5) == 0 ? "!drains" : "")}"
+                        )
+                    )
+            );
+            var decision = Placer.Decide(
+                "x",
+                ExpectedSize.Said(random.Next(1, 60)),
+                PeopleByZone.Unknown,
+                View(nodes),
+                WeightedParticipants.Instance,
+                random
+            );
             var able = decision.Candidates.Where(c => c.Obstacle is null).ToList();
             Assert.Equal(able.Count == 0, decision.Node is null);
-            if (able.Count > 0) Assert.True(able.Single(c => c.Node == decision.Node).LoadAfter <= Math.Min(1, able.Min(c => c.LoadAfter) + 1e-6), $"seed {seed}: {decision}");
+            if (able.Count > 0)
+                Assert.True(
+                    able.Single(c => c.Node == decision.Node).LoadAfter
+                        <= Math.Min(1, able.Min(c => c.LoadAfter) + 1e-6),
+                    $"seed {seed}: {decision}"
+                );
         }
     }
 
-    private static PlacementDecision Decide(string nodes, int people) => Placer.Decide("c", ExpectedSize.Said(people), PeopleByZone.Unknown, View(nodes), WeightedParticipants.Instance, null);
+    private static PlacementDecision Decide(string nodes, int people) =>
+        Placer.Decide(
+            "c",
+            ExpectedSize.Said(people),
+            PeopleByZone.Unknown,
+            View(nodes),
+            WeightedParticipants.Instance,
+            null
+        );
 
     private static PlacementView View(string nodes)
     {
         var (lives, rooms) = (new List<MediaNode>(), new List<MediaRoom>());
         foreach (var text in nodes.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
-            var (name, state) = (text[..text.IndexOf(':', StringComparison.Ordinal)], text.Split('!').ElementAtOrDefault(1));
-            var figures = text[(name.Length + 1)..].Split('!')[0].Split('*').Select(f => double.Parse(f, CultureInfo.InvariantCulture)).ToArray();
+            var (name, state) = (
+                text[..text.IndexOf(':', StringComparison.Ordinal)],
+                text.Split('!').ElementAtOrDefault(1)
+            );
+            var figures = text[(name.Length + 1)..]
+                .Split('!')[0]
+                .Split('*')
+                .Select(f => double.Parse(f, CultureInfo.InvariantCulture))
+                .ToArray();
             var capacity = figures.ElementAtOrDefault(1) is > 0 and var given ? given : 1;
-            lives.Add(new MediaNode(lives.Count + 1, name, "", capacity, state != "starting", state switch { "drains" => MediaServerState.Drains, "none" => MediaServerState.None, _ => MediaServerState.Serves }, default));
-            if (figures[0] > 0) rooms.Add(new MediaRoom { Conference = $"on {name}", Node = name, IncarnationId = lives.Count, People = 1, IsAnnounced = true, Reserved = figures[0] * capacity * MediaUse.UnitsPerCapacity });
+            lives.Add(
+                new MediaNode(
+                    lives.Count + 1,
+                    name,
+                    "",
+                    capacity,
+                    state != "starting",
+                    state switch
+                    {
+                        "drains" => MediaServerState.Drains,
+                        "none" => MediaServerState.None,
+                        _ => MediaServerState.Serves,
+                    },
+                    default
+                )
+            );
+            if (figures[0] > 0)
+                rooms.Add(
+                    new MediaRoom
+                    {
+                        Conference = $"on {name}",
+                        Node = name,
+                        IncarnationId = lives.Count,
+                        People = 1,
+                        IsAnnounced = true,
+                        Reserved = figures[0] * capacity * MediaUse.UnitsPerCapacity,
+                    }
+                );
         }
         return new PlacementView([.. lives], rooms, ZoneLinks.Unlimited, default);
     }
@@ -96,6 +204,7 @@ public sealed class PlacerTests
     {
         public string Name => "mine";
 
-        public string? Choose(PlacementQuestion question) => says == "throw" ? throw new InvalidOperationException("out of order") : says;
+        public string? Choose(PlacementQuestion question) =>
+            says == "throw" ? throw new InvalidOperationException("out of order") : says;
     }
 }

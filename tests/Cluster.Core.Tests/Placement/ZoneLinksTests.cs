@@ -24,9 +24,21 @@ public sealed class ZoneLinksTests
     public void What_goes_over_a_link_already_counts_in_both_directions()
     {
         (string, MediaRoom)[] placed = [("berlin", Room("paris=5")), ("paris", Room("berlin=5"))];
-        Assert.Equal("the link paris/berlin would carry 51 of 40 Mbit/s", s_links.Overloaded("paris", 5, PeopleByZone.In("berlin"), placed));
+        Assert.Equal(
+            "the link paris/berlin would carry 51 of 40 Mbit/s",
+            s_links.Overloaded("paris", 5, PeopleByZone.In("berlin"), placed)
+        );
 
-        static MediaRoom Room(string zones) => new() { Conference = "c", Node = "n", IncarnationId = 1, People = 5, Reserved = 1, Zones = PeopleByZone.Parse(zones) };
+        static MediaRoom Room(string zones) =>
+            new()
+            {
+                Conference = "c",
+                Node = "n",
+                IncarnationId = 1,
+                People = 5,
+                Reserved = 1,
+                Zones = PeopleByZone.Parse(zones),
+            };
     }
 
     [Theory]

@@ -40,11 +40,12 @@ public class PresenceHoldingsTests
         Assert.True(_holdings.Answer(said.Bucket, Self).Version > said.Version);
     }
 
-    private string Told(double repeats) => _holdings.News(Self, repeats * Repeat) switch
-    {
-        [] => "-",
-        [{ Users: [] }] => "nobody",
-        [{ Users: [var user] }] => user,
-        var more => $"{more.Count} buckets",
-    };
+    private string Told(double repeats) =>
+        _holdings.News(Self, repeats * Repeat) switch
+        {
+            [] => "-",
+            [{ Users: [] }] => "nobody",
+            [{ Users: [var user] }] => user,
+            var more => $"{more.Count} buckets",
+        };
 }

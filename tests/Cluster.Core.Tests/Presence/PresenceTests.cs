@@ -31,14 +31,17 @@ public sealed class PresenceTests : IDisposable
         await using var second = await RoomNode.StartAsync(_store.Address, first);
         var third = await RoomNode.StartAsync(_store.Address, first);
         var users = Enumerable.Range(0, 300).Select(i => $"user-{i}").Order(StringComparer.Ordinal).ToArray();
-        foreach (var user in users) second.Host.Presence.Connected(user);
+        foreach (var user in users)
+            second.Host.Presence.Connected(user);
         third.Host.Presence.Connected("zoe");
         var presence = new PresenceClient(first.Host);
-        while ((await presence.OnlineAsync([.. users, "zoe"])).Count < users.Length + 1) await Task.Yield();
+        while ((await presence.OnlineAsync([.. users, "zoe"])).Count < users.Length + 1)
+            await Task.Yield();
 
         // Its buckets begin anew on the others while they are asked.
         var leaving = third.DisposeAsync().AsTask();
-        while (!leaving.IsCompleted) Assert.Equal(users, await presence.OnlineAsync(users));
+        while (!leaving.IsCompleted)
+            Assert.Equal(users, await presence.OnlineAsync(users));
         await leaving;
         await UntilAsync(first, "", "zoe"); // The others hear a moment later that it is gone.
         Assert.Equal(users, await presence.OnlineAsync(users));
@@ -64,11 +67,18 @@ public sealed class PresenceTests : IDisposable
         await watcher.UntilAsync("ann True Away lunch");
         second.Host.Presence.Disconnected("ann");
         await watcher.UntilAsync("ann False Available ");
-        Assert.InRange((await presence.OfAsync(["ann"]))[0].LastSeen!.Value, DateTimeOffset.UtcNow.AddSeconds(-10), DateTimeOffset.UtcNow);
+        Assert.InRange(
+            (await presence.OfAsync(["ann"]))[0].LastSeen!.Value,
+            DateTimeOffset.UtcNow.AddSeconds(-10),
+            DateTimeOffset.UtcNow
+        );
         first.Host.Presence.Connected("ann");
         await watcher.UntilAsync("ann True Away lunch");
         Assert.DoesNotContain(watcher.Told, told => told.StartsWith("bob True", StringComparison.Ordinal));
-        Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_person WHERE user_name = 'ann' AND said = 'lunch' AND seen > 0"));
+        Assert.Equal(
+            1L,
+            _store.Execute("SELECT count(*) FROM ac_person WHERE user_name = 'ann' AND said = 'lunch' AND seen > 0")
+        );
     }
 
     public void Dispose() => _store.Dispose();
@@ -81,7 +91,8 @@ public sealed class PresenceTests : IDisposable
 
         public void PresenceChanged(IReadOnlyList<PersonPresence> people)
         {
-            foreach (var person in people) _told.Enqueue($"{person.User} {person.IsOnline} {person.Show} {person.Text}");
+            foreach (var person in people)
+                _told.Enqueue($"{person.User} {person.IsOnline} {person.Show} {person.Text}");
         }
 
         /// <summary>Waits until this is the last that was told of somebody; his name comes first.</summary>
@@ -89,7 +100,8 @@ public sealed class PresenceTests : IDisposable
         {
             for (var tries = 0; Last() != told; tries++)
             {
-                if (tries > 200) Assert.Equal(told, Last());
+                if (tries > 200)
+                    Assert.Equal(told, Last());
                 await Task.Delay(50);
             }
 
@@ -101,10 +113,17 @@ public sealed class PresenceTests : IDisposable
     {
         var presence = new PresenceClient(node.Host);
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(20));
-        for (var seen = ""; seen != online;)
+        for (var seen = ""; seen != online; )
         {
-            if (limit.IsCancellationRequested) Assert.Equal(online, seen);
-            seen = string.Join(' ', await presence.OnlineAsync(users.Length > 0 ? users : ["cid", "bob", "ann", "bob"], CancellationToken.None));
+            if (limit.IsCancellationRequested)
+                Assert.Equal(online, seen);
+            seen = string.Join(
+                ' ',
+                await presence.OnlineAsync(
+                    users.Length > 0 ? users : ["cid", "bob", "ann", "bob"],
+                    CancellationToken.None
+                )
+            );
         }
     }
 }

@@ -6,7 +6,10 @@ namespace ActorCluster.Tests.Presence;
 public class PresenceWatchesTests
 {
     private static readonly string s_bucket = PresenceRegion.BucketOf("ann");
-    private static readonly string s_other = Enumerable.Range(0, 100_000).Select(i => $"u{i}").First(user => PresenceRegion.BucketOf(user) == s_bucket);
+    private static readonly string s_other = Enumerable
+        .Range(0, 100_000)
+        .Select(i => $"u{i}")
+        .First(user => PresenceRegion.BucketOf(user) == s_bucket);
     private readonly PresenceWatches _watches = new();
     private TimeSpan _now = TimeSpan.FromHours(1);
 
@@ -54,12 +57,14 @@ public class PresenceWatchesTests
 
     private PresenceWatch Due() => Assert.Single(_watches.Due(_now += TimeSpan.FromSeconds(2)));
 
-    private void Say(long life, params PersonPresence[] people) => _watches.News(new PresenceNews(s_bucket, life, people));
+    private void Say(long life, params PersonPresence[] people) =>
+        _watches.News(new PresenceNews(s_bucket, life, people));
 
     private sealed class Listener : IPresenceListener
     {
         public List<string> Told { get; } = [];
 
-        public void PresenceChanged(IReadOnlyList<PersonPresence> people) => Told.AddRange(people.Select(p => $"{p.User} {p.IsOnline}"));
+        public void PresenceChanged(IReadOnlyList<PersonPresence> people) =>
+            Told.AddRange(people.Select(p => $"{p.User} {p.IsOnline}"));
     }
 }

@@ -20,24 +20,34 @@ public sealed class ReadAnnouncerTests
         }
 
         Assert.Equal(Enumerable.Repeat(2, 101), To("new").Select(news => ((ReadNews)news).Marks.Count));
-        Assert.Equal([("ann", 3), ("bob", 3)], To("old").CountBy(notice => ((PresenceNotice)notice).User).Select(n => (n.Key, n.Value)).Order());
+        Assert.Equal(
+            [("ann", 3), ("bob", 3)],
+            To("old").CountBy(notice => ((PresenceNotice)notice).User).Select(n => (n.Key, n.Value)).Order()
+        );
     }
 
     [Fact]
     public void Long_names_are_split_into_messages_that_fit_a_frame_and_survive_the_wire()
     {
         var type = PresenceWire.Types.Single(type => type.Type == typeof(ReadNews));
-        var marks = Enumerable.Range(1, 1_000).Select(seq => new ReadMark(new string('山', 64), new string('部', 128), seq)).ToList();
+        var marks = Enumerable
+            .Range(1, 1_000)
+            .Select(seq => new ReadMark(new string('山', 64), new string('部', 128), seq))
+            .ToList();
 
         AnnouncerFor(new ClientNode("new", TakesNews: true)).Announce(marks);
 
         var frames = To("new").Select(type.Write).ToList();
         Assert.All(frames, frame => Assert.InRange(frame.Length, 1, FrameBudget.Bytes));
         Assert.Equal(marks, frames.SelectMany(frame => ((ReadNews)type.Read("presence.reads.v1", frame)).Marks));
-        Assert.Equal("0a0d0a03616e6e120472616b751807", Convert.ToHexStringLower(type.Write(new ReadNews([new ReadMark("ann", "raku", 7)]))));
+        Assert.Equal(
+            "0a0d0a03616e6e120472616b751807",
+            Convert.ToHexStringLower(type.Write(new ReadNews([new ReadMark("ann", "raku", 7)])))
+        );
     }
 
-    private ReadAnnouncer AnnouncerFor(params ClientNode[] nodes) => new(() => nodes, (to, message) => _sent.Add((to, message)));
+    private ReadAnnouncer AnnouncerFor(params ClientNode[] nodes) =>
+        new(() => nodes, (to, message) => _sent.Add((to, message)));
 
     private IEnumerable<object> To(string node) => _sent.Where(sent => sent.To == node).Select(sent => sent.Message);
 }

@@ -43,5 +43,6 @@ public class CallTableTests
         Assert.Null(_calls.Find(1));
     }
 
-    private static PendingCall<RoomReply> Call(long number, string room) => new(number, room, new RoomQuery(room, number, "ann")) { GiveUpAtMs = 5_000 };
+    private static PendingCall<RoomReply> Call(long number, string room) =>
+        new(number, room, new RoomQuery(room, number, "ann")) { GiveUpAtMs = 5_000 };
 }

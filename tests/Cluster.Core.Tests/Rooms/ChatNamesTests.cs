@@ -15,7 +15,10 @@ public class ChatNamesTests
     [InlineData(" raku\u00a0\u200b", "raku")]
     [InlineData("a \u2003 b", "a b")]
     [InlineData("\u202eeve", "eve")]
-    [InlineData("👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦", "👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦")] // Six characters to people.
+    [InlineData(
+        "👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦",
+        "👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦👨‍👩‍👧‍👦"
+    )] // Six characters to people.
     public void Names_that_look_alike_are_one(string name, string form) => Assert.Equal(form, ChatNames.Room(name));
 
     [Theory]
@@ -23,7 +26,12 @@ public class ChatNamesTests
     [InlineData("\u200b")]
     [InlineData("\u3164\u200d")]
     [InlineData("\u0301")]
-    public void A_room_has_a_name_that_can_be_seen(string name) => Assert.Contains("nothing to see", Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message, StringComparison.Ordinal);
+    public void A_room_has_a_name_that_can_be_seen(string name) =>
+        Assert.Contains(
+            "nothing to see",
+            Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("", "0 characters")]
@@ -31,15 +39,27 @@ public class ChatNamesTests
     [InlineData("a\nb", "control character")]
     public void Another_one_is_refused_in_words(string name, string word)
     {
-        Assert.Contains(word, Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message, StringComparison.Ordinal);
-        Assert.Contains(word, Assert.Throws<ArgumentException>(() => ChatNames.User(name)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            word,
+            Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            word,
+            Assert.Throws<ArgumentException>(() => ChatNames.User(name)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Half_a_character_is_none()
     {
         foreach (var name in (string[])["😀"[..1], "😀"[1..], "a" + "😀"[1..] + "😀"[..1]])
-            Assert.Contains("half a surrogate pair", Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "half a surrogate pair",
+                Assert.Throws<ArgumentException>(() => ChatNames.Room(name)).Message,
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]

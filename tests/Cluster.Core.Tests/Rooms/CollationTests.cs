@@ -9,12 +9,28 @@ namespace ActorCluster.Tests.Rooms;
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class CollationTests(PostgresServer server) : IClassFixture<PostgresServer>
 {
-    private static readonly string[] s_rooms = ["!", "42", "Alpha", "a-b", "ab", "booking", "lobby", "Zulu", "zz top", "会議"];
+    private static readonly string[] s_rooms =
+    [
+        "!",
+        "42",
+        "Alpha",
+        "a-b",
+        "ab",
+        "booking",
+        "lobby",
+        "Zulu",
+        "zz top",
+        "会議",
+    ];
 
     [Fact]
-    public void The_tests_server_ignores_punctuation_and_case_at_first() => Assert.Equal(
-        "room/a room/B room-m room/z",
-        server.Execute("SELECT string_agg(id, ' ' ORDER BY id) FROM unnest(ARRAY['room/z', 'room-m', 'room/B', 'room/a']) id"));
+    public void The_tests_server_ignores_punctuation_and_case_at_first() =>
+        Assert.Equal(
+            "room/a room/B room-m room/z",
+            server.Execute(
+                "SELECT string_agg(id, ' ' ORDER BY id) FROM unnest(ARRAY['room/z', 'room-m', 'room/B', 'room/a']) id"
+            )
+        );
 
     [Theory]
     [InlineData("shifted", "")]
@@ -23,7 +39,9 @@ public sealed class CollationTests(PostgresServer server) : IClassFixture<Postgr
     public async Task Pages_list_every_room_once_between_the_applications_actors(string database, string collation)
     {
         server.Execute($"CREATE DATABASE {database} {collation}");
-        using var store = new TestStore(new StoreAddress(true, $"{server.ConnectionString};Database={database}", "public"));
+        using var store = new TestStore(
+            new StoreAddress(true, $"{server.ConnectionString};Database={database}", "public")
+        );
         using var connections = store.Address.Postgres;
         store.Execute(
             $"""
@@ -32,18 +50,24 @@ public sealed class CollationTests(PostgresServer server) : IClassFixture<Postgr
                 SELECT 'room/' || unnest(ARRAY['{string.Join("', '", s_rooms)}'])
                 UNION SELECT 'private/x8Fq'
                 UNION SELECT kind || n FROM unnest(ARRAY['room-booking-', 'rooms/', 'private-', 'order-', 'user-']) kind, generate_series(1, 600) n) ids(id)
-            """);
+            """
+        );
         var catalog = new RoomCatalog(store.Address, new StoreReader(store.Address));
 
         Assert.Equal(s_rooms.Order(StringComparer.Ordinal), await AllPagesAsync(catalog.ListPublicAsync));
-        Assert.Equal(s_rooms.Append(RoomKey.Private("x8Fq")).Order(StringComparer.Ordinal), await AllPagesAsync(catalog.ListAsync));
+        Assert.Equal(
+            s_rooms.Append(RoomKey.Private("x8Fq")).Order(StringComparer.Ordinal),
+            await AllPagesAsync(catalog.ListAsync)
+        );
     }
 
-    private static async Task<IEnumerable<string>> AllPagesAsync(Func<string, int, Task<List<ActorCluster.ChatRooms.RoomInfo>>> list)
+    private static async Task<IEnumerable<string>> AllPagesAsync(
+        Func<string, int, Task<List<ActorCluster.ChatRooms.RoomInfo>>> list
+    )
     {
         const int Limit = 4;
         List<string> rooms = [];
-        for (var isFull = true; isFull;)
+        for (var isFull = true; isFull; )
         {
             var page = await list(rooms.LastOrDefault() ?? "", Limit);
             rooms.AddRange(page.Select(room => room.Room));

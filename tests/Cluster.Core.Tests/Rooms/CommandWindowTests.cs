@@ -19,7 +19,8 @@ public class CommandWindowTests
     [Fact]
     public void What_fell_out_of_the_window_is_never_executed()
     {
-        for (var i = 1; i <= 300; i++) _window.NoteExecuted(Id(i), i, 1, 0);
+        for (var i = 1; i <= 300; i++)
+            _window.NoteExecuted(Id(i), i, 1, 0);
         Assert.Equal(CommandKnowledge.TooOld, _window.Find(Id(44), out _));
         Assert.Equal(CommandKnowledge.Retry, _window.Find(Id(45), out _));
         Assert.True(_window.HasHandled(Client, 44));
@@ -39,7 +40,8 @@ public class CommandWindowTests
         _window.NoteHandled(new CommandId(new ClientId(1), 1));
         _window.NoteHandled(Id(1));
         _window.NoteExecuted(Id(2), 1, 1, 0);
-        for (var i = 0; i < 3 * CommandWindow.RejectedClientsMax; i++) _window.NoteHandled(new CommandId(new ClientId((UInt128)(1_000 + i)), 1));
+        for (var i = 0; i < 3 * CommandWindow.RejectedClientsMax; i++)
+            _window.NoteHandled(new CommandId(new ClientId((UInt128)(1_000 + i)), 1));
         Assert.Equal(CommandWindow.RejectedClientsMax + 1, _window.Clients);
         Assert.False(_window.HasHandled(new ClientId(1), 1));
         Assert.Equal(CommandKnowledge.Retry, _window.Find(Id(2), out _));
@@ -50,7 +52,8 @@ public class CommandWindowTests
     {
         const int clients = CommandWindow.PerEntityMax / 2;
         for (var i = 1; i <= clients; i++)
-            for (var sequence = 1; sequence <= 2; sequence++) _window.NoteExecuted(new CommandId(new ClientId((UInt128)i), sequence), 1, 1, i);
+        for (var sequence = 1; sequence <= 2; sequence++)
+            _window.NoteExecuted(new CommandId(new ClientId((UInt128)i), sequence), 1, 1, i);
         _window.NoteExecuted(new CommandId(new ClientId(1), 3), 1, 1, clients + 1); // Speaks again, so the second is the one.
         Assert.Equal(CommandKnowledge.Retry, _window.Find(new CommandId(new ClientId(1), 1), out _));
         Assert.Equal(CommandKnowledge.Fresh, _window.Find(new CommandId(new ClientId(2), 1), out _));
@@ -69,7 +72,8 @@ public class CommandWindowTests
     [Fact]
     public void A_restored_window_knows_what_the_old_one_knew()
     {
-        for (var i = 1; i <= 300; i++) _window.NoteExecuted(Id(i * 2), i, i % 5, i);
+        for (var i = 1; i <= 300; i++)
+            _window.NoteExecuted(Id(i * 2), i, i % 5, i);
         var copy = new CommandWindow();
         copy.Restore(_window.Save());
         for (var i = 1; i <= 610; i++)

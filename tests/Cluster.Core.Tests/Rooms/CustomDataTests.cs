@@ -7,10 +7,14 @@ namespace ActorCluster.Tests.Rooms;
 public sealed class CustomDataTests
 {
     [Theory]
-    [InlineData("{ \"a b\" :\r\n [1.50, -2e3, null], \"c\": \"\\\\\\\" x\" }", "{\"a b\":[1.50,-2e3,null],\"c\":\"\\\\\\\" x\"}")]
+    [InlineData(
+        "{ \"a b\" :\r\n [1.50, -2e3, null], \"c\": \"\\\\\\\" x\" }",
+        "{\"a b\":[1.50,-2e3,null],\"c\":\"\\\\\\\" x\"}"
+    )]
     [InlineData("\"日本\u3000😀 <b>\"", "\"日本\u3000😀 <b>\"")]
     [InlineData("null", "")]
-    public void A_value_is_kept_as_written_without_white_space(string sent, string kept) => Assert.Equal(kept, CustomData.TextOf(JsonElement.Parse(sent)));
+    public void A_value_is_kept_as_written_without_white_space(string sent, string kept) =>
+        Assert.Equal(kept, CustomData.TextOf(JsonElement.Parse(sent)));
 
     [Theory]
     [InlineData(8_190, "x", null)]
@@ -33,7 +37,9 @@ public sealed class CustomDataTests
         var random = new Random(23);
         for (var i = 0; i < 2_000; i++)
         {
-            var sent = JsonElement.Parse(Node(depth: 0).ToJsonString(new JsonSerializerOptions { WriteIndented = true }));
+            var sent = JsonElement.Parse(
+                Node(depth: 0).ToJsonString(new JsonSerializerOptions { WriteIndented = true })
+            );
             var kept = CustomData.TextOf(sent);
             Assert.True(JsonElement.DeepEquals(sent, CustomData.ValueOf(kept)!.Value), kept);
             Assert.DoesNotContain('\n', kept);
@@ -41,12 +47,13 @@ public sealed class CustomDataTests
 
         string Text() => new(random.GetItems(" \\\"\n\t{}a".AsSpan(), random.Next(6)));
 
-        JsonNode Node(int depth) => random.Next(depth < 4 ? 4 : 2) switch
-        {
-            0 => random.NextDouble(),
-            1 => Text(),
-            2 => new JsonArray(Node(depth + 1), Node(depth + 1)),
-            _ => new JsonObject { [Text()] = Node(depth + 1) },
-        };
+        JsonNode Node(int depth) =>
+            random.Next(depth < 4 ? 4 : 2) switch
+            {
+                0 => random.NextDouble(),
+                1 => Text(),
+                2 => new JsonArray(Node(depth + 1), Node(depth + 1)),
+                _ => new JsonObject { [Text()] = Node(depth + 1) },
+            };
     }
 }

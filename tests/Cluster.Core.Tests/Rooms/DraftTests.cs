@@ -16,12 +16,15 @@ public sealed class DraftTests
             var (room, relay, cursor, shown) = (Draft.Empty, new RelayDrafts(), new GrowthCursor(), "");
             for (var version = 1; version <= 30; version++)
             {
-                var text = (random.Next(8) == 0 ? room.Text.Replace("😀", "😁", StringComparison.Ordinal) : room.Text) + (random.Next(2) == 0 ? "😀" : "a");
+                var text =
+                    (random.Next(8) == 0 ? room.Text.Replace("😀", "😁", StringComparison.Ordinal) : room.Text)
+                    + (random.Next(2) == 0 ? "😀" : "a");
                 var piece = Piece.Between(room.Text, text, version);
                 Assert.False(ChatNames.HasHalfPair(piece.Text));
                 room = room.With(piece)!;
                 Assert.Equal(text, room.Text);
-                for (var copies = random.Next(3); copies > 0; copies--) Deliver(new("r", 1, 1, piece));
+                for (var copies = random.Next(3); copies > 0; copies--)
+                    Deliver(new("r", 1, 1, piece));
             }
 
             relay.MayAskAgain();
@@ -30,7 +33,8 @@ public sealed class DraftTests
 
             void Deliver(DraftChanged change)
             {
-                if (!relay.TryTake(change)) relay.TryTake(new("r", 1, 1, new Piece(room.Version, 0, room.Text)));
+                if (!relay.TryTake(change))
+                    relay.TryTake(new("r", 1, 1, new Piece(room.Version, 0, room.Text)));
                 if (relay.All.GetValueOrDefault(1) is { } known && cursor.Advance(1, known.Draft.Text) is { } growth)
                     shown = (growth.Replaces ? "" : shown) + growth.Text;
             }
@@ -67,7 +71,8 @@ public sealed class DraftTests
         var (first, room, time) = (new ChatRoom("r"), new ChatRoom("r"), new FakeTimeProvider());
         var say = new SayCommand("ann", "") { IsStreamed = true };
         first.Apply(new CreatedEvent("ann"), 1);
-        for (var seq = 2; first.Decide(say).Event is { } opened; seq++) first.Apply(opened, seq);
+        for (var seq = 2; first.Decide(say).Event is { } opened; seq++)
+            first.Apply(opened, seq);
         var (_, manifest, bytes) = RoomWire.Stored(first.Save([]));
         room.Restore(RoomWire.ReadSnapshot(manifest, bytes));
         var drafts = new RoomDrafts(room, time);
@@ -78,6 +83,9 @@ public sealed class DraftTests
         time.Advance(RoomDrafts.SilenceMax);
         drafts.Append(new AppendCommand("ann", 2, new Piece(1, Piece.KeepAll, "")));
         time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(Enumerable.Range(3, OpenMessages.PerAuthorMax - 1).Select(seq => (long)seq), drafts.Review().Order());
+        Assert.Equal(
+            Enumerable.Range(3, OpenMessages.PerAuthorMax - 1).Select(seq => (long)seq),
+            drafts.Review().Order()
+        );
     }
 }

@@ -26,10 +26,13 @@ public sealed class LoadLimitTests
             {
                 for (var i = 0; i < offered; i++)
                 {
-                    if (_limit.Admits(backlog.Count)) backlog.Enqueue(_nowMs);
-                    else rejected++;
+                    if (_limit.Admits(backlog.Count))
+                        backlog.Enqueue(_nowMs);
+                    else
+                        rejected++;
                 }
-                for (var i = 0; i < 20 && backlog.TryDequeue(out var sent); i++) _limit.Answered(_nowMs - sent);
+                for (var i = 0; i < 20 && backlog.TryDequeue(out var sent); i++)
+                    _limit.Answered(_nowMs - sent);
                 longest = Math.Max(longest, backlog.Count);
             }
         }
@@ -42,7 +45,8 @@ public sealed class LoadLimitTests
     {
         for (; _nowMs < 10_000; _limit.Tick(_nowMs += 50))
         {
-            for (var i = 0; i < quickAnswers; i++) _limit.Answered(3);
+            for (var i = 0; i < quickAnswers; i++)
+                _limit.Answered(3);
             Assert.True(_limit.Admits(20_000));
         }
     }

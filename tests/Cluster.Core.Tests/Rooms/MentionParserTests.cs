@@ -5,12 +5,56 @@ namespace ActorCluster.Tests.Rooms;
 public sealed class MentionParserTests
 {
     private static readonly string[] s_names =
-        ["jo", "jo-anne", "sam", "sam.lee", "Kay", "Kay Lee", "李明", "李明华", "राम", "रामेश", "Zoe", "Zoë", "Игорь", "ida_b", "철수", "a@acme.org"];
+    [
+        "jo",
+        "jo-anne",
+        "sam",
+        "sam.lee",
+        "Kay",
+        "Kay Lee",
+        "李明",
+        "李明华",
+        "राम",
+        "रामेश",
+        "Zoe",
+        "Zoë",
+        "Игорь",
+        "ida_b",
+        "철수",
+        "a@acme.org",
+    ];
 
     private static readonly string[] s_pieces =
     [
-        "@", "＠", "`", "```", "~~~", "\n", "\n\n", " ", "_", "-", ".", "/", "(", ")", "\\", "https://", "a.bc/", "\u0308", "\u0947", "\u200d",
-        "\u200b", "\ufe0f", "\0", "😀", "𠮷", "ß", "İ", "7", .. s_names,
+        "@",
+        "＠",
+        "`",
+        "```",
+        "~~~",
+        "\n",
+        "\n\n",
+        " ",
+        "_",
+        "-",
+        ".",
+        "/",
+        "(",
+        ")",
+        "\\",
+        "https://",
+        "a.bc/",
+        "\u0308",
+        "\u0947",
+        "\u200d",
+        "\u200b",
+        "\ufe0f",
+        "\0",
+        "😀",
+        "𠮷",
+        "ß",
+        "İ",
+        "7",
+        .. s_names,
     ];
 
     [Theory]
@@ -18,7 +62,11 @@ public sealed class MentionParserTests
     [InlineData("(@ann lee) and @kim, @kim", "ann|u2=Ann Lee|@kim", "u2|@kim")]
     [InlineData("@ann", "ann|u2=Ann", "ann|u2")]
     [InlineData("@anna @ ann @", "ann", "")]
-    [InlineData("@jo-anne @sam.lee @Kay Lee @李明华", "jo|jo-anne|sam|sam.lee|Kay|Kay Lee|李明|李明华", "jo-anne|sam.lee|Kay Lee|李明华")]
+    [InlineData(
+        "@jo-anne @sam.lee @Kay Lee @李明华",
+        "jo|jo-anne|sam|sam.lee|Kay|Kay Lee|李明|李明华",
+        "jo-anne|sam.lee|Kay Lee|李明华"
+    )]
     [InlineData("@Kay\nLee", "Kay|Kay Lee", "Kay")]
     [InlineData("@Kay\u00a0Lee", "Kay|Kay Lee", "Kay Lee")]
     [InlineData("@max-power @max.lee @max_ @max_x @max2 @max/node @max@example.org", "max", "")]
@@ -26,7 +74,8 @@ public sealed class MentionParserTests
     [InlineData("@test.: hello @ninja. around", "test.|test|ninja", "test.|ninja")]
     [InlineData("@bob@acme.org, look", "bob|bob@acme.org|acme", "bob@acme.org")]
     [InlineData("@o’brien", "o|O'Brien", "O'Brien")]
-    public void The_longest_whole_name_is_mentioned(string text, string members, string users) => Assert.Equal(users, UsersIn(text, members));
+    public void The_longest_whole_name_is_mentioned(string text, string members, string users) =>
+        Assert.Equal(users, UsersIn(text, members));
 
     [Theory]
     [InlineData("＠田中 さん", "田中", "田中")]
@@ -41,7 +90,8 @@ public sealed class MentionParserTests
     [InlineData("@ZOË", "Zoe\u0308|Zoe", "Zoe\u0308")]
     [InlineData("@Zoe\u0308 @Zoë", "Zoe", "")]
     [InlineData("@ΝΊΚΟΣ @ışık @ИГОРЬ", "Νίκος|Işık|Игорь", "Νίκος|Işık|Игорь")]
-    public void Names_are_found_in_every_script_and_form(string text, string members, string users) => Assert.Equal(users, UsersIn(text, members));
+    public void Names_are_found_in_every_script_and_form(string text, string members, string users) =>
+        Assert.Equal(users, UsersIn(text, members));
 
     [Theory]
     [InlineData("https://example.org/@ida/post")]
@@ -75,7 +125,10 @@ public sealed class MentionParserTests
         var users = Enumerable.Range(0, 200).Select(number => $"u{number}").ToList();
         var names = new MentionNames(users.Select(user => (user, "All")));
 
-        Assert.Equal(users[..MentionParser.UsersMax], MentionParser.UsersIn(string.Concat(users.Select(user => $"@{user} ")), names));
+        Assert.Equal(
+            users[..MentionParser.UsersMax],
+            MentionParser.UsersIn(string.Concat(users.Select(user => $"@{user} ")), names)
+        );
         Assert.Equal(MentionParser.UsersMax, MentionParser.UsersIn("@all", names).Count);
         Assert.Empty(MentionParser.UsersIn($"{new string('@', 8_000)} @u1", names));
     }
@@ -85,7 +138,16 @@ public sealed class MentionParserTests
     {
         string[] mentioning = ["@{0}", "(@{0})", "@{0}.", "＠{0}、", "**@{0}**", "_@{0}_", "@{0}: ok", "- @{0}?"];
         string[] silent =
-            ["{0}", "`@{0}`", "``x ` @{0}``", "\n```\n@{0}\n```\n", "https://example.org/@{0}", "josé@{0}", "@{0}\u0489", "@{0}9x"];
+        [
+            "{0}",
+            "`@{0}`",
+            "``x ` @{0}``",
+            "\n```\n@{0}\n```\n",
+            "https://example.org/@{0}",
+            "josé@{0}",
+            "@{0}\u0489",
+            "@{0}9x",
+        ];
         var random = new Random(7);
         for (var round = 0; round < 500; round++)
         {
@@ -101,10 +163,13 @@ public sealed class MentionParserTests
                     _ => name,
                 };
                 var form = random.GetItems(isMeant ? mentioning : silent, 1)[0];
-                if (!isMeant && name.Contains(' ', StringComparison.Ordinal)) continue; // Its first word would be another member's name.
-                if (!isMeant && name == "李明华") continue; // So would its first two characters.
+                if (!isMeant && name.Contains(' ', StringComparison.Ordinal))
+                    continue; // Its first word would be another member's name.
+                if (!isMeant && name == "李明华")
+                    continue; // So would its first two characters.
                 parts.Add(form.Replace("{0}", typed, StringComparison.Ordinal));
-                if (isMeant) meant.Add(name);
+                if (isMeant)
+                    meant.Add(name);
             }
 
             var text = string.Join(" and ", parts);
@@ -121,8 +186,9 @@ public sealed class MentionParserTests
         var mentions = 0;
         for (var round = 0; round < 1_500; round++)
         {
-            var text = string.Concat(random.GetItems(s_pieces, random.Next(1, 20))
-                .Select(piece => random.Next(4) == 0 ? $"@{piece}" : piece));
+            var text = string.Concat(
+                random.GetItems(s_pieces, random.Next(1, 20)).Select(piece => random.Next(4) == 0 ? $"@{piece}" : piece)
+            );
             var users = MentionParser.UsersIn(text, all);
             mentions += users.Count;
 
@@ -139,5 +205,9 @@ public sealed class MentionParserTests
         string.Join('|', MentionParser.UsersIn(text, NamesOf(members.Split('|'))));
 
     private static MentionNames NamesOf(IEnumerable<string> members) =>
-        new(members.Select(member => member.Split('=')).Select(member => (member[0], member.ElementAtOrDefault(1) ?? "")));
+        new(
+            members
+                .Select(member => member.Split('='))
+                .Select(member => (member[0], member.ElementAtOrDefault(1) ?? ""))
+        );
 }

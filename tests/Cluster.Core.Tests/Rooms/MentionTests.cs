@@ -10,7 +10,9 @@ namespace ActorCluster.Tests.Rooms;
 public sealed class SqliteMentionTests(MentionTests.Node node) : MentionTests(node), IClassFixture<MentionTests.Node>;
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresMentionTests(MentionTests.PostgresNode node) : MentionTests(node), IClassFixture<MentionTests.PostgresNode>;
+public sealed class PostgresMentionTests(MentionTests.PostgresNode node)
+    : MentionTests(node),
+        IClassFixture<MentionTests.PostgresNode>;
 
 /// <summary>The node stores no mentions by itself, like one of 0.2.1. Each test has rooms and users of its own.</summary>
 public abstract class MentionTests(MentionTests.Node node)
@@ -116,13 +118,19 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal([2_500, 1], await CountsInSlicesAsync());
         upgraded.Mentions.Unresolved.TimeLimit = TimeSpan.Zero;
         Assert.Equal([2_099, 1], await CountsInSlicesAsync()); // Those among the newest 5,000 events, as 0.2.1 counts.
-        Assert.True((await upgraded.Mentions.ListAsync("hal", await upgraded.Lists.ReadableAsync("hal"), long.MaxValue, 1)).IsPartial);
+        Assert.True(
+            (
+                await upgraded.Mentions.ListAsync("hal", await upgraded.Lists.ReadableAsync("hal"), long.MaxValue, 1)
+            ).IsPartial
+        );
         await ResolveAsync();
         Assert.Equal([("busy", 2_500), ("quiet", 1)], await CountsAsync("hal"));
         Assert.Equal([2_500, 1], await CountsInSlicesAsync());
 
         async Task<IEnumerable<int>> CountsInSlicesAsync() =>
-            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.OfAsync("hal"))).Select(room => room.Mentions);
+            (await upgraded.Mentions.WithCountsAsync("hal", await upgraded.Lists.OfAsync("hal"))).Select(room =>
+                room.Mentions
+            );
     }
 
     [Fact]
@@ -134,14 +142,18 @@ public abstract class MentionTests(MentionTests.Node node)
         for (var number = 0; number < 8; number++)
         {
             await SayAsync(rooms[number % 2], "ivy", $"@jan {number}");
-            if (number == 4) await ResolveAsync();
+            if (number == 4)
+                await ResolveAsync();
         }
 
         await _rooms.EditAsync("pages", "ivy", 3, "@jan 9");
         var first = await _rooms.MentionsOfAsync("jan", limit: 4);
         var second = await _rooms.MentionsOfAsync("jan", first.Before, limit: 4);
 
-        Assert.Equal("76543219", string.Concat(first.Messages.Concat(second.Messages).Select(found => found.Entry.Text[^1])));
+        Assert.Equal(
+            "76543219",
+            string.Concat(first.Messages.Concat(second.Messages).Select(found => found.Entry.Text[^1]))
+        );
         Assert.Equal((4, 0), (first.Messages.Count, second.Before));
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => _rooms.MentionsOfAsync("jan", limit: 101));
     }
@@ -158,7 +170,12 @@ public abstract class MentionTests(MentionTests.Node node)
         using var journal = new RoomJournal(node.Store.Address);
         journal.Mentions.Unresolved.EventsMax = 10;
 
-        var page = await journal.Mentions.ListAsync("lou", await journal.Lists.ReadableAsync("lou"), long.MaxValue, 100);
+        var page = await journal.Mentions.ListAsync(
+            "lou",
+            await journal.Lists.ReadableAsync("lou"),
+            long.MaxValue,
+            100
+        );
 
         Assert.Equal((false, 31, edited), (page.IsPartial, page.Messages.Count, page.Messages[^1].Item.Seq));
     }
@@ -168,7 +185,9 @@ public abstract class MentionTests(MentionTests.Node node)
     {
         var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
         using var journal = new RoomJournal(node.Store.Address, clock: clock);
-        await Task.WhenAll(Enumerable.Range(0, MentionResolver.SmallRoomMax).Select(number => JoinAsync("hall", $"m{number}")));
+        await Task.WhenAll(
+            Enumerable.Range(0, MentionResolver.SmallRoomMax).Select(number => JoinAsync("hall", $"m{number}"))
+        );
         await JoinAsync("hall", "mo", "mo ray");
         Assert.Equal(["mo ray"], await RecipientsAsync("@mo ray"));
 
@@ -181,7 +200,9 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal(["m7"], await RecipientsAsync("@seven"));
 
         async Task<IEnumerable<string>> RecipientsAsync(string text) =>
-            (await journal.Mentions.UnreadByAsync("hall", await SayAsync("hall", "m0", text))).Order(StringComparer.Ordinal);
+            (await journal.Mentions.UnreadByAsync("hall", await SayAsync("hall", "m0", text))).Order(
+                StringComparer.Ordinal
+            );
     }
 
     [Fact]
@@ -198,11 +219,18 @@ public abstract class MentionTests(MentionTests.Node node)
         Assert.Equal(3, RowsOf("old"));
 
         var writer = new MentionWriter(node.Journal, WriteAsync);
-        for (var slice = 0; slice < 3; slice++) await writer.TidyAsync(default);
+        for (var slice = 0; slice < 3; slice++)
+            await writer.TidyAsync(default);
         Assert.Equal(1, RowsOf("old"));
 
-        using var later = new RoomJournal(node.Store.Address, TimeSpan.FromDays(1), new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(2)));
-        Assert.Empty((await later.Mentions.ListAsync("oda", await later.Lists.ReadableAsync("oda"), long.MaxValue, 10)).Messages);
+        using var later = new RoomJournal(
+            node.Store.Address,
+            TimeSpan.FromDays(1),
+            new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(2))
+        );
+        Assert.Empty(
+            (await later.Mentions.ListAsync("oda", await later.Lists.ReadableAsync("oda"), long.MaxValue, 10)).Messages
+        );
     }
 
     [Fact]
@@ -242,12 +270,16 @@ public abstract class MentionTests(MentionTests.Node node)
         await JoinAsync("damage", "val", "wes");
         var damaged = await SayAsync("damage", "val", "@wes");
         var intact = await SayAsync("damage", "val", "@wes");
-        await WriteAsync(new StatementWork(
-            $"""
-            UPDATE {node.Store.Address.Table(JournalSchema.Journal)} SET message = @bytes
-            WHERE persistence_id = 'room/damage' AND sequence_number = @seq
-            """,
-            [("bytes", new byte[] { 0x0a, (byte)'@' }), ("seq", damaged)], default));
+        await WriteAsync(
+            new StatementWork(
+                $"""
+                UPDATE {node.Store.Address.Table(JournalSchema.Journal)} SET message = @bytes
+                WHERE persistence_id = 'room/damage' AND sequence_number = @seq
+                """,
+                [("bytes", new byte[] { 0x0a, (byte)'@' }), ("seq", damaged)],
+                default
+            )
+        );
 
         await ResolveAsync();
 
@@ -257,12 +289,18 @@ public abstract class MentionTests(MentionTests.Node node)
     /// <summary>Checks the count, the list and whom the feed would tell, before and after the new events are resolved.</summary>
     private async Task ExpectAsync(string user, string room, long[] unread, long[]? read = null)
     {
-        var messages = (await _rooms.HistoryAsync(room)).Where(entry => entry.Kind == RoomEntryKind.Said)
-            .Select(entry => entry.Seq).Reverse().ToList();
+        var messages = (await _rooms.HistoryAsync(room))
+            .Where(entry => entry.Kind == RoomEntryKind.Said)
+            .Select(entry => entry.Seq)
+            .Reverse()
+            .ToList();
         for (var pass = 0; pass < 2; pass++)
         {
             Assert.Equal(unread.Length, (await _rooms.RoomsOfAsync(user)).Sum(own => own.Mentions));
-            Assert.Equal([.. unread, .. read ?? []], (await _rooms.MentionsOfAsync(user)).Messages.Select(found => found.Entry.Seq));
+            Assert.Equal(
+                [.. unread, .. read ?? []],
+                (await _rooms.MentionsOfAsync(user)).Messages.Select(found => found.Entry.Seq)
+            );
             var recipients = await Task.WhenAll(messages.Select(seq => node.Journal.Mentions.UnreadByAsync(room, seq)));
             Assert.Equal(unread, messages.Where((_, index) => recipients[index].Contains(user)));
             await ResolveAsync();
@@ -272,15 +310,18 @@ public abstract class MentionTests(MentionTests.Node node)
     private async Task ResolveAsync()
     {
         var writer = new MentionWriter(node.Journal, WriteAsync);
-        for (var hasMore = true; hasMore;) hasMore = await writer.StepAsync(default);
+        for (var hasMore = true; hasMore; )
+            hasMore = await writer.StepAsync(default);
     }
 
     private async Task JoinAsync(string room, params string[] users)
     {
-        foreach (var user in users) Assert.Equal(RoomRefusal.None, (await _rooms.JoinAsync(room, user)).Refusal);
+        foreach (var user in users)
+            Assert.Equal(RoomRefusal.None, (await _rooms.JoinAsync(room, user)).Refusal);
     }
 
-    private async Task<long> SayAsync(string room, string user, string text) => (await _rooms.SayAsync(room, user, text)).Seq;
+    private async Task<long> SayAsync(string room, string user, string text) =>
+        (await _rooms.SayAsync(room, user, text)).Seq;
 
     private async Task<IEnumerable<(string, int)>> CountsAsync(string user) =>
         (await _rooms.RoomsOfAsync(user)).Select(room => (room.Room, room.Mentions));
@@ -288,7 +329,10 @@ public abstract class MentionTests(MentionTests.Node node)
     private Task WriteAsync(StoreWork work) => JournalStore.Of(node.Running.System).WriteAsync(work);
 
     private long RowsOf(string room) =>
-        (long)node.Store.Execute($"SELECT count(*) FROM {node.Journal.Mentions.Tables.Mentions} WHERE room = 'room/{room}'")!;
+        (long)
+            node.Store.Execute(
+                $"SELECT count(*) FROM {node.Journal.Mentions.Tables.Mentions} WHERE room = 'room/{room}'"
+            )!;
 
     public class Node : IAsyncLifetime
     {

@@ -23,15 +23,23 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
         await first.Client.JoinAsync("raku", "ann");
         await follower.NextOwnerAsync(() => first.Host.Follow("raku", follower));
 
-        var (said, stop, longest) = (new ConcurrentDictionary<long, string>(), new CancellationTokenSource(), TimeSpan.Zero);
-        var speakers = Enumerable.Range(0, Speakers).Select(i => Task.Run(() => SpeakAsync(i, (i % 2 == 0 ? first : second).Client))).ToArray();
+        var (said, stop, longest) = (
+            new ConcurrentDictionary<long, string>(),
+            new CancellationTokenSource(),
+            TimeSpan.Zero
+        );
+        var speakers = Enumerable
+            .Range(0, Speakers)
+            .Select(i => Task.Run(() => SpeakAsync(i, (i % 2 == 0 ? first : second).Client)))
+            .ToArray();
         foreach (var node in (RoomNode?[])[second, null, second, null])
             await follower.NextOwnerAsync(() => placement.Node = node);
         await stop.CancelAsync();
         await Task.WhenAll(speakers);
 
         var history = new List<RoomEntry>();
-        while (await first.Client.HistoryAsync("raku", history.Count, 1_000) is { Count: > 0 } page) history.AddRange(page);
+        while (await first.Client.HistoryAsync("raku", history.Count, 1_000) is { Count: > 0 } page)
+            history.AddRange(page);
         Assert.Equal(Enumerable.Range(1, history.Count).Select(i => (long)i), history.Select(h => h.Seq));
         Assert.Equal(said.OrderBy(s => s.Key).Select(s => s.Value), history.Skip(1).Select(h => h.Text));
         output.WriteLine($"{said.Count} messages, the longest waited {longest.TotalMilliseconds:0} ms");
@@ -42,7 +50,8 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
             {
                 var started = Stopwatch.GetTimestamp();
                 var reply = await rooms.SayAsync("raku", "ann", $"{who}:{i}");
-                if (Stopwatch.GetElapsedTime(started) is var took && took > longest) longest = took;
+                if (Stopwatch.GetElapsedTime(started) is var took && took > longest)
+                    longest = took;
                 Assert.True(said.TryAdd(reply.Seq, $"{who}:{i}"));
             }
         }
@@ -58,12 +67,17 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
         await Task.WhenAll(rooms.Select(r => second.Client.JoinAsync(r, "ann")));
 
         using var left = new CancellationTokenSource();
-        var speakers = rooms.Select(room => Task.Run(async () =>
-        {
-            var count = 0;
-            for (; !left.IsCancellationRequested || count == 0; count++) Assert.Equal(count + 2, (await first.Client.SayAsync(room, "ann", "hi")).Seq);
-            return count;
-        })).ToArray();
+        var speakers = rooms
+            .Select(room =>
+                Task.Run(async () =>
+                {
+                    var count = 0;
+                    for (; !left.IsCancellationRequested || count == 0; count++)
+                        Assert.Equal(count + 2, (await first.Client.SayAsync(room, "ann", "hi")).Seq);
+                    return count;
+                })
+            )
+            .ToArray();
         await second.DisposeAsync();
         await left.CancelAsync();
         Assert.All(await Task.WhenAll(speakers), count => Assert.True(count > 0));
@@ -85,7 +99,8 @@ public sealed class MovingRoomTests(ITestOutputHelper output)
 
         public void Subscribed(long head, int count)
         {
-            if (!_isGone) return;
+            if (!_isGone)
+                return;
             _isGone = false;
             _next?.TrySetResult();
         }

@@ -9,13 +9,13 @@ namespace ActorCluster.Tests.Rooms;
 public sealed class SqliteOwnRoomsTests : OwnRoomsTests
 {
     public SqliteOwnRoomsTests()
-        : base(new TestStore())
-    {
-    }
+        : base(new TestStore()) { }
 }
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PostgresOwnRoomsTests(PostgresOwnRoomsTests.Server server) : OwnRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresOwnRoomsTests.Server>
+public sealed class PostgresOwnRoomsTests(PostgresOwnRoomsTests.Server server)
+    : OwnRoomsTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))),
+        IClassFixture<PostgresOwnRoomsTests.Server>
 {
     public sealed class Server : IDisposable
     {
@@ -66,7 +66,8 @@ public abstract class OwnRoomsTests : IDisposable
         await using var node = await RoomNode.StartAsync(_store.Address);
         var (rooms, direct) = (node.Client, RoomName.Direct("ann", "bob"));
         await rooms.SayAsync(direct, "ann", "before");
-        foreach (var user in (string[])["ann", "bob"]) await rooms.LeaveAsync(direct, user);
+        foreach (var user in (string[])["ann", "bob"])
+            await rooms.LeaveAsync(direct, user);
         Assert.Empty((await rooms.RoomsOfAsync("ann")).Concat(await rooms.RoomsOfAsync("bob")));
 
         await rooms.SayAsync(direct, "ann", "after");
@@ -81,8 +82,12 @@ public abstract class OwnRoomsTests : IDisposable
     {
         await using var node = await RoomNode.StartAsync(_store.Address);
         var rooms = node.Client;
-        foreach (var user in (string[])["vic", "tro"]) await rooms.JoinAsync("raku", user);
-        var (own, other) = (await rooms.SayAsync("raku", "vic", "mine"), await rooms.SayAsync("raku", "tro", "harmless"));
+        foreach (var user in (string[])["vic", "tro"])
+            await rooms.JoinAsync("raku", user);
+        var (own, other) = (
+            await rooms.SayAsync("raku", "vic", "mine"),
+            await rooms.SayAsync("raku", "tro", "harmless")
+        );
         await rooms.ReadUpToAsync("raku", "vic", other.Seq);
         await rooms.BlockAsync("vic", "tro");
 
@@ -120,7 +125,8 @@ public abstract class OwnRoomsTests : IDisposable
         await rooms.BlockAsync("vic", "tro", isOff: true);
         Assert.Equal(["of ann", "of tro", "without tro"], await ListAsync());
 
-        async Task<IEnumerable<string>> ListAsync() => (await rooms.RoomsOfAsync("vic")).Select(own => own.Room).Order(StringComparer.Ordinal);
+        async Task<IEnumerable<string>> ListAsync() =>
+            (await rooms.RoomsOfAsync("vic")).Select(own => own.Room).Order(StringComparer.Ordinal);
     }
 
     [Fact]
@@ -134,7 +140,8 @@ public abstract class OwnRoomsTests : IDisposable
         await rooms.JoinAsync("raku", "bob");
         await rooms.JoinAsync("raku", "ann");
         await rooms.JoinAsync(RoomName.Direct("eve", "bob"), "eve");
-        foreach (var text in (string[])["one", "two", "three"]) await rooms.SayAsync("raku", "ann", text);
+        foreach (var text in (string[])["one", "two", "three"])
+            await rooms.SayAsync("raku", "ann", text);
         await rooms.JoinAsync("raku", "eve");
         await rooms.ReadUpToAsync("raku", "bob", 3);
         await rooms.ReadUpToAsync("raku", "bob", 2); // Never back.
@@ -142,7 +149,10 @@ public abstract class OwnRoomsTests : IDisposable
         var own = (await rooms.RoomsOfAsync("bob")).ToDictionary(r => r.Room);
         Assert.Equal([budget, RoomName.Direct("bob", "eve"), "raku"], own.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(("Budget", 0, 0), (own[budget].Title, own[budget].Since, own[budget].Unread));
-        Assert.Equal((RoomRole.Owner, 6, 3, 2), (own["raku"].Role, own["raku"].Head, own["raku"].Read, own["raku"].Unread));
+        Assert.Equal(
+            (RoomRole.Owner, 6, 3, 2),
+            (own["raku"].Role, own["raku"].Head, own["raku"].Read, own["raku"].Unread)
+        );
         Assert.Equal(["ann", "bob"], await rooms.MembersAsync("raku", limit: 2));
         Assert.Equal(["eve"], await rooms.MembersAsync("raku", "bob"));
 
@@ -160,7 +170,11 @@ public abstract class OwnRoomsTests : IDisposable
         await rooms.JoinAsync("raku", "ann");
         await rooms.SayAsync("raku", "ann", "first secret");
         await rooms.SayAsync("raku", "ann", "other secret");
-        var edits = await Task.WhenAll(rooms.EditAsync("raku", "ann", 2, "second secret"), rooms.ReactAsync("raku", "ann", 2, "👍"), rooms.EditAsync("raku", "ann", 2, "fine"));
+        var edits = await Task.WhenAll(
+            rooms.EditAsync("raku", "ann", 2, "second secret"),
+            rooms.ReactAsync("raku", "ann", 2, "👍"),
+            rooms.EditAsync("raku", "ann", 2, "fine")
+        );
         Assert.Equal([4, 5, 6], edits.Select(e => e.Seq).Order());
         Assert.Equal(RoomRefusal.None, (await rooms.DeleteAsync("raku", "ann", 3)).Refusal);
         Assert.Equal(RoomRefusal.NoSuchMessage, (await rooms.EditAsync("raku", "ann", 3, "back")).Refusal);
@@ -170,7 +184,9 @@ public abstract class OwnRoomsTests : IDisposable
         Assert.True(history[1].Text is "fine" or "second secret"); // Whichever came last.
         Assert.True(history[2] is { Text: "", IsOff: true });
         Assert.Single(history, h => h.Kind == RoomEntryKind.Edited && h.Text.Length > 0);
-        var stored = _store.Address.IsPostgres ? "string_agg(encode(message, 'escape'), '')" : "group_concat(CAST(message AS TEXT), '')";
+        var stored = _store.Address.IsPostgres
+            ? "string_agg(encode(message, 'escape'), '')"
+            : "group_concat(CAST(message AS TEXT), '')";
         var rows = (string)_store.Execute($"SELECT {stored} FROM {_store.Address.Table("ac_journal")}")!;
         Assert.DoesNotContain("other", rows, StringComparison.Ordinal);
         Assert.DoesNotContain("first", rows, StringComparison.Ordinal);
@@ -188,7 +204,8 @@ public abstract class OwnRoomsTests : IDisposable
         await rooms.JoinAsync(secret, "bob");
         await rooms.SayAsync(secret, "ann", "Äpfel, apples");
         await rooms.JoinAsync("raku", "ann");
-        foreach (var text in (string[])["apple %", "pear", "an APPLE_", "gone apple"]) await rooms.SayAsync("raku", "ann", text);
+        foreach (var text in (string[])["apple %", "pear", "an APPLE_", "gone apple"])
+            await rooms.SayAsync("raku", "ann", text);
         await rooms.DeleteAsync("raku", "ann", 5);
         await rooms.EditAsync("raku", "ann", 3, "no pear, an apple");
         await rooms.JoinAsync("raku", "bob");
@@ -200,7 +217,8 @@ public abstract class OwnRoomsTests : IDisposable
         Assert.Equal(["an APPLE_"], await FindAsync("bob", "apple", 1));
         Assert.Empty(await FindAsync("eve", "apple"));
 
-        async Task<string[]> FindAsync(string user, string text, int limit = 20) => [.. (await rooms.SearchAsync(user, text, limit)).Select(f => f.Entry.Text)];
+        async Task<string[]> FindAsync(string user, string text, int limit = 20) =>
+            [.. (await rooms.SearchAsync(user, text, limit)).Select(f => f.Entry.Text)];
     }
 
     [Fact]
@@ -209,16 +227,19 @@ public abstract class OwnRoomsTests : IDisposable
         await using var node = await RoomNode.StartAsync(_store.Address);
         var rooms = node.Client;
         await node.Host.Store.SetDisplayNameAsync("u17", "山田太郎");
-        foreach (var user in (string[])["u17", "vic"]) await rooms.JoinAsync("raku", user);
+        foreach (var user in (string[])["u17", "vic"])
+            await rooms.JoinAsync("raku", user);
         await rooms.DeleteAsync("raku", "vic", (await rooms.SayAsync("raku", "vic", "@u17 oops")).Seq);
-        foreach (var text in (string[])["＠山田太郎さん", "@U17, look", "@u170 and info@u17.example"]) await rooms.SayAsync("raku", "vic", text);
+        foreach (var text in (string[])["＠山田太郎さん", "@U17, look", "@u170 and info@u17.example"])
+            await rooms.SayAsync("raku", "vic", text);
         await rooms.SayAsync("raku", "u17", "@u17 myself");
 
         Assert.Equal([(3, 2)], (await rooms.RoomsOfAsync("u17")).Select(room => (room.Unread, room.Mentions)));
         Assert.Equal([(1, 0)], (await rooms.RoomsOfAsync("vic")).Select(room => (room.Unread, room.Mentions)));
 
         // These have the bytes by which the database finds an own and a deleted message.
-        foreach (var text in (string[])["\n\u0003u17", "\u00a0\u0001"]) await rooms.SayAsync("raku", "vic", text);
+        foreach (var text in (string[])["\n\u0003u17", "\u00a0\u0001"])
+            await rooms.SayAsync("raku", "vic", text);
         Assert.Equal(5, Assert.Single(await rooms.RoomsOfAsync("u17")).Unread);
     }
 
@@ -228,21 +249,35 @@ public abstract class OwnRoomsTests : IDisposable
         await using var node = await RoomNode.StartAsync(_store.Address);
         var rooms = node.Client;
         var direct = RoomName.Direct("山田 \"Y\"", "ann");
-        foreach (var user in (string[])["ann", "bob", "eve"]) await rooms.JoinAsync("raku", user);
+        foreach (var user in (string[])["ann", "bob", "eve"])
+            await rooms.JoinAsync("raku", user);
         await rooms.DoAsync("raku", "ann", RoomAct.Invite, "kim");
-        foreach (var room in (string[])["raku", "raku", direct, direct]) await rooms.SayAsync(room, "ann", "text");
+        foreach (var room in (string[])["raku", "raku", direct, direct])
+            await rooms.SayAsync(room, "ann", "text");
         await rooms.ReadUpToAsync("raku", "eve", 6);
         var members = _store.Address.Table("ac_member");
         _store.Execute($"INSERT INTO {members} VALUES('ann', 'room/without events', 1, 1, 1)");
 
-        Assert.True(await ((RoomStore)node.Host.Store).WriteAsync(
-        [
-            new("ann", "raku", 5), new("bob", "raku", long.MaxValue), new("eve", "raku", 4), new("kim", "raku", 6), new("lee", "raku", 6),
-            new("山田 \"Y\"", direct, 2), new("ann", "without events", 9),
-        ]));
+        Assert.True(
+            await ((RoomStore)node.Host.Store).WriteAsync([
+                new("ann", "raku", 5),
+                new("bob", "raku", long.MaxValue),
+                new("eve", "raku", 4),
+                new("kim", "raku", 6),
+                new("lee", "raku", 6),
+                new("山田 \"Y\"", direct, 2),
+                new("ann", "without events", 9),
+            ])
+        );
 
-        foreach (var (user, room, read) in ((string, string, long)[])[("ann", "raku", 5), ("bob", "raku", 6), ("eve", "raku", 6), ("山田 \"Y\"", direct, 2)])
-            Assert.Equal(read, Assert.Single((await node.Host.Store.RoomsOfAsync(user, new ListPart(Room: room)))!).Read);
+        foreach (
+            var (user, room, read) in ((string, string, long)[])
+                [("ann", "raku", 5), ("bob", "raku", 6), ("eve", "raku", 6), ("山田 \"Y\"", direct, 2)]
+        )
+            Assert.Equal(
+                read,
+                Assert.Single((await node.Host.Store.RoomsOfAsync(user, new ListPart(Room: room)))!).Read
+            );
         Assert.Equal(4L, _store.Execute($"SELECT read_to FROM {members} WHERE user_name = 'kim'")); // It names the invitation's event.
     }
 
@@ -252,7 +287,12 @@ public abstract class OwnRoomsTests : IDisposable
         await using var node = await RoomNode.StartAsync(_store.Address);
         await node.Client.JoinAsync("own", "lea");
         using (var journal = new FilledJournal(_store))
-            await Task.WhenAll(Enumerable.Range(0, 1_005).Select(number => journal.AddAsync($"spam{number}", new CreatedEvent("max"))).ToList());
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, 1_005)
+                    .Select(number => journal.AddAsync($"spam{number}", new CreatedEvent("max")))
+                    .ToList()
+            );
         var members = _store.Address.Table("ac_member");
         _store.Execute($"INSERT INTO {members} SELECT 'lea', room, 0, role, 0 FROM {members} WHERE user_name = 'max'");
         var calls = new TrustedCalls(node.Host);
@@ -271,7 +311,8 @@ public abstract class OwnRoomsTests : IDisposable
         var rooms = node.Client;
         await rooms.CreateAsync("a", "ann", "Projekt X");
         await rooms.CreateAsync("b", "ann", topic: "Alles über PROJEKTE");
-        foreach (var room in (string[])["c", "projekt-leer", "projekt-y", RoomName.Private("projekt")]) await rooms.CreateAsync(room, "ann");
+        foreach (var room in (string[])["c", "projekt-leer", "projekt-y", RoomName.Private("projekt")])
+            await rooms.CreateAsync(room, "ann");
         await rooms.LeaveAsync("projekt-leer", "ann");
 
         var first = await rooms.DirectoryAsync("proj", limit: 2);

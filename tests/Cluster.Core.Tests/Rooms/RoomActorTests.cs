@@ -24,9 +24,7 @@ public sealed class RoomActorTests : TestKit
     private long _number;
 
     public RoomActorTests(ITestOutputHelper output)
-        : this(new TestStore(), output)
-    {
-    }
+        : this(new TestStore(), output) { }
 
     private RoomActorTests(TestStore store, ITestOutputHelper output)
         : base(SetupOf(store), "test", output)
@@ -46,7 +44,10 @@ public sealed class RoomActorTests : TestKit
 
         var next = Start();
         Assert.Equal(new RoomReply(RoomRefusal.None, 1, 1), (await AskAsync(next, 1, new JoinCommand("ann"))).Reply);
-        Assert.Equal(new RoomReply(RoomRefusal.None, 3, 2), (await AskAsync(next, 3, new SayCommand("bob", "hi"))).Reply);
+        Assert.Equal(
+            new RoomReply(RoomRefusal.None, 3, 2),
+            (await AskAsync(next, 3, new SayCommand("bob", "hi"))).Reply
+        );
     }
 
     [Fact]
@@ -75,7 +76,8 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        RoomCall Say(long sequence) => new("raku", sequence, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), sequence), sequence - 1);
+        RoomCall Say(long sequence) =>
+            new("raku", sequence, new SayCommand("ann", "hi"), new CommandId(new ClientId(7), sequence), sequence - 1);
         room.Tell(new EntityCallBundle([Say(3), Say(2), Say(5)]), TestActor);
 
         var failures = (await AnswersAsync(3)).OrderBy(answer => answer.Number).Select(answer => answer.Failure?.Kind);
@@ -89,7 +91,10 @@ public sealed class RoomActorTests : TestKit
         await AskAsync(room, 1, new JoinCommand("ann"));
         _journal.IsAway = () => true;
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END"); // A write would end it.
-        Assert.Equal(HostFailure.StoreUnavailable, (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Failure?.Kind);
+        Assert.Equal(
+            HostFailure.StoreUnavailable,
+            (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Failure?.Kind
+        );
 
         _store.Execute("DROP TRIGGER full");
         _journal.IsAway = () => false;
@@ -102,11 +107,18 @@ public sealed class RoomActorTests : TestKit
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
         _turnstile.Enter();
-        for (var i = 2; i <= 200; i++) Tell(room, i, new SayCommand("ann", $"{i}"));
+        for (var i = 2; i <= 200; i++)
+            Tell(room, i, new SayCommand("ann", $"{i}"));
         _turnstile.Leave();
 
-        Assert.Equal(Enumerable.Range(2, 199).Select(i => (long)i), (await AnswersAsync(199)).Select(a => a.Reply!.Seq));
-        Assert.Equal(Enumerable.Range(2, 199).Select(i => $"{i}"), (await _journal.ReadAsync("raku", 1, 1_000)).Select(i => ((SaidEvent)i.Event).Text));
+        Assert.Equal(
+            Enumerable.Range(2, 199).Select(i => (long)i),
+            (await AnswersAsync(199)).Select(a => a.Reply!.Seq)
+        );
+        Assert.Equal(
+            Enumerable.Range(2, 199).Select(i => $"{i}"),
+            (await _journal.ReadAsync("raku", 1, 1_000)).Select(i => ((SaidEvent)i.Event).Text)
+        );
         Assert.InRange(Convert.ToInt32(_store.Execute("SELECT count(DISTINCT created) FROM ac_journal")), 2, 4);
     }
 
@@ -115,14 +127,19 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        for (var i = 2; i <= 2 * SnapshotRule.TailMax; i++) Tell(room, i, i % 10 == 0 ? new JoinCommand($"u{i}") : new SayCommand("ann", "hi"));
+        for (var i = 2; i <= 2 * SnapshotRule.TailMax; i++)
+            Tell(room, i, i % 10 == 0 ? new JoinCommand($"u{i}") : new SayCommand("ann", "hi"));
         await AnswersAsync((2 * SnapshotRule.TailMax) - 1);
         var standing = await QuestionAsync(room, "u10");
         await StopAsync(room);
-        await AwaitAssertAsync(() => Assert.NotNull(_store.Execute("SELECT 1 FROM ac_snapshot WHERE sequence_number >= 1000")));
+        await AwaitAssertAsync(() =>
+            Assert.NotNull(_store.Execute("SELECT 1 FROM ac_snapshot WHERE sequence_number >= 1000"))
+        );
 
         // With nothing but the snapshot and what follows on it.
-        _store.Execute("DELETE FROM ac_journal WHERE sequence_number <= (SELECT max(sequence_number) FROM ac_snapshot)-1");
+        _store.Execute(
+            "DELETE FROM ac_journal WHERE sequence_number <= (SELECT max(sequence_number) FROM ac_snapshot)-1"
+        );
         var next = Start();
         Assert.Equal(standing with { HeadAt = 0 }, await QuestionAsync(next, "u10") with { HeadAt = 0 }); // Snapshots do not keep it.
         Assert.Equal(1990, (await AskAsync(next, 1990, new JoinCommand("u1990"))).Reply?.Seq);
@@ -132,7 +149,9 @@ public sealed class RoomActorTests : TestKit
     public async Task A_rehearsal_lives_through_snapshots_and_leaves_no_trace()
     {
         await AskAsync(Start(), 1, new JoinCommand("ann"));
-        _store.Execute("CREATE TABLE seen AS SELECT 0 AS snapshots; CREATE TRIGGER saved AFTER INSERT ON ac_snapshot BEGIN UPDATE seen SET snapshots = snapshots + 1; END");
+        _store.Execute(
+            "CREATE TABLE seen AS SELECT 0 AS snapshots; CREATE TRIGGER saved AFTER INSERT ON ac_snapshot BEGIN UPDATE seen SET snapshots = snapshots + 1; END"
+        );
         await RoomWarmUp.RunAsync(Sys, "rehearsal", _journal);
 
         Assert.NotEqual(0L, _store.Execute("SELECT snapshots FROM seen"));
@@ -166,14 +185,18 @@ public sealed class RoomActorTests : TestKit
         _turnstile.Leave();
         Assert.All(await AnswersAsync(2), a => Assert.Equal(HostFailure.Unavailable, a.Failure?.Kind));
         await ExpectTerminatedAsync(former);
-        Assert.Equal([new CreatedEvent("ann") { IsOwned = true }, new JoinedEvent("bob")], (await _journal.ReadAsync("raku", 0, 10)).Select(i => i.Event));
+        Assert.Equal(
+            [new CreatedEvent("ann") { IsOwned = true }, new JoinedEvent("bob")],
+            (await _journal.ReadAsync("raku", 0, 10)).Select(i => i.Event)
+        );
     }
 
     [Fact]
     public async Task A_room_that_knows_more_than_the_store_writes_nothing_behind_the_gap()
     {
         var room = Start();
-        for (var i = 1; i <= 3; i++) await AskAsync(room, i, new JoinCommand($"u{i}"));
+        for (var i = 1; i <= 3; i++)
+            await AskAsync(room, i, new JoinCommand($"u{i}"));
         _store.Execute("DELETE FROM ac_journal WHERE sequence_number > 1");
 
         await WatchAsync(room);
@@ -188,9 +211,12 @@ public sealed class RoomActorTests : TestKit
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
         using var slow = new RoomJournal(asItWas.Address with { Reach = () => late.Task });
-        var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0))));
+        var room = Sys.ActorOf(
+            ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(slow, new EventRetention(TimeSpan.Zero, 0)))
+        );
         room.Tell(new RoomQuery("raku", 0, "u1"), TestActor);
-        for (var i = 1; i <= SnapshotRule.TailMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        for (var i = 1; i <= SnapshotRule.TailMax; i++)
+            Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(SnapshotRule.TailMax);
 
         late.SetResult();
@@ -201,7 +227,8 @@ public sealed class RoomActorTests : TestKit
     public async Task A_room_whose_snapshot_is_ahead_of_its_journal_says_so_at_once()
     {
         var room = Start();
-        for (var i = 1; i <= SnapshotRule.TailMin; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        for (var i = 1; i <= SnapshotRule.TailMin; i++)
+            Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(SnapshotRule.TailMin);
         await StopAsync(room);
         await AwaitAssertAsync(() => Assert.Equal(1L, _store.Execute("SELECT count(*) FROM ac_snapshot")));
@@ -212,7 +239,8 @@ public sealed class RoomActorTests : TestKit
         next.Tell(new RoomQuery("raku", 1, "u1"), TestActor);
         Assert.Equal(
             "Room raku has a snapshot of event 16, but its journal ends at 10: the database has lost events.",
-            (await AnswersAsync(1))[0].Failure?.Text);
+            (await AnswersAsync(1))[0].Failure?.Text
+        );
         await ExpectTerminatedAsync(next);
     }
 
@@ -222,7 +250,9 @@ public sealed class RoomActorTests : TestKit
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
         await StopAsync(room);
-        _store.Execute("INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) SELECT persistence_id, 2, 0, created, identifier, 'room.future.v1', message FROM ac_journal");
+        _store.Execute(
+            "INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, identifier, manifest, message) SELECT persistence_id, 2, 0, created, identifier, 'room.future.v1', message FROM ac_journal"
+        );
 
         var answer = await AskAsync(Start(), 2, new SayCommand("ann", "hi"));
         Assert.Equal(HostFailure.Faulted, answer.Failure?.Kind);
@@ -240,7 +270,12 @@ public sealed class RoomActorTests : TestKit
         Tell(room, 2, new JoinCommand("bob"));
         Tell(room, 3, new LeaveCommand("ann"));
         var items = new List<RoomItem>();
-        while (items.Count < 4) items.AddRange((await FishForMessageAsync(m => m is EntityEvents)) is EntityEvents news ? news.Items.Cast<RoomItem>() : []);
+        while (items.Count < 4)
+            items.AddRange(
+                (await FishForMessageAsync(m => m is EntityEvents)) is EntityEvents news
+                    ? news.Items.Cast<RoomItem>()
+                    : []
+            );
         Assert.Equal([(1, 1), (2, 2), (3, 1), (4, 1)], items.Select(i => (i.Seq, i.MembersAfter))); // The last makes bob the owner.
     }
 
@@ -248,7 +283,8 @@ public sealed class RoomActorTests : TestKit
     public async Task A_message_to_a_room_with_as_many_members_as_it_can_have_goes_once_to_each_node()
     {
         var room = Start();
-        for (var i = 1; i <= ChatRoom.MembersMax; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        for (var i = 1; i <= ChatRoom.MembersMax; i++)
+            Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(ChatRoom.MembersMax);
         var nodes = Enumerable.Range(0, 3).Select(_ => CreateTestProbe()).ToList();
         foreach (var node in nodes)
@@ -257,8 +293,10 @@ public sealed class RoomActorTests : TestKit
             Assert.Equal(ChatRoom.MembersMax, (await node.ExpectMsgAsync<EntitySubscribed>()).Count);
         }
         await AskAsync(room, ChatRoom.MembersMax + 1, new SayCommand("u7", "hi"));
-        foreach (var node in nodes) Assert.Single((await node.ExpectMsgAsync<EntityEvents>()).Items);
-        foreach (var node in nodes) await node.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
+        foreach (var node in nodes)
+            Assert.Single((await node.ExpectMsgAsync<EntityEvents>()).Items);
+        foreach (var node in nodes)
+            await node.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
     }
 
     [Fact]
@@ -266,10 +304,13 @@ public sealed class RoomActorTests : TestKit
     {
         const int Events = 2_001;
         var room = Start();
-        for (var i = 1; i <= Events; i++) Tell(room, i, new JoinCommand($"u{i}"));
+        for (var i = 1; i <= Events; i++)
+            Tell(room, i, new JoinCommand($"u{i}"));
         await AnswersAsync(Events);
         await StopAsync(room);
-        await JournalStore.Of(Sys).WriteAsync(new StatementWork(new StoreStatement("DELETE FROM ac_snapshot"), default));
+        await JournalStore
+            .Of(Sys)
+            .WriteAsync(new StatementWork(new StoreStatement("DELETE FROM ac_snapshot"), default));
 
         Assert.Equal(Events, (await QuestionAsync(Start(), "u1")).Members);
     }
@@ -279,8 +320,11 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        for (var i = 2; i <= 300; i++) await AskAsync(room, i, new SayCommand("ann", "hi"));
-        await AwaitAssertAsync(() => Assert.InRange((long)_store.Execute("SELECT sequence_number FROM ac_snapshot")!, 300 - 64, 300));
+        for (var i = 2; i <= 300; i++)
+            await AskAsync(room, i, new SayCommand("ann", "hi"));
+        await AwaitAssertAsync(() =>
+            Assert.InRange((long)_store.Execute("SELECT sequence_number FROM ac_snapshot")!, 300 - 64, 300)
+        );
     }
 
     [Fact]
@@ -318,14 +362,21 @@ public sealed class RoomActorTests : TestKit
         _store.Dispose();
     }
 
-    internal static ActorSystemSetup SetupOf(TestStore store) => JournalSetup.Setup(store.Address)
-        .And(BootstrapSetup.Create().WithConfig(JournalSetup.Config(store.Address).WithFallback(Patient).WithFallback(DefaultConfig)))
-        .And(WireSerializer.Setup(RoomWire.Types));
+    internal static ActorSystemSetup SetupOf(TestStore store) =>
+        JournalSetup
+            .Setup(store.Address)
+            .And(
+                BootstrapSetup
+                    .Create()
+                    .WithConfig(JournalSetup.Config(store.Address).WithFallback(Patient).WithFallback(DefaultConfig))
+            )
+            .And(WireSerializer.Setup(RoomWire.Types));
 
     private IActorRef Start(string? name = null) =>
         Sys.ActorOf(
             ChatRoomActor.PropsOf("raku", new RoomOwnerSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
-            name is null ? null : $"{name}-{++_number}");
+            name is null ? null : $"{name}-{++_number}"
+        );
 
     private async Task StopAsync(IActorRef room)
     {
@@ -335,7 +386,10 @@ public sealed class RoomActorTests : TestKit
     }
 
     private void Tell(IActorRef room, long sequence, RoomCommand command) =>
-        room.Tell(new RoomCall("raku", ++_number, command, new CommandId(new ClientId(7), sequence), IRoomHost.Unordered), TestActor);
+        room.Tell(
+            new RoomCall("raku", ++_number, command, new CommandId(new ClientId(7), sequence), IRoomHost.Unordered),
+            TestActor
+        );
 
     private async Task<EntityAnswer> AskAsync(IActorRef room, long sequence, RoomCommand command)
     {
@@ -352,7 +406,8 @@ public sealed class RoomActorTests : TestKit
     private async Task<List<EntityAnswer>> AnswersAsync(int count)
     {
         var answers = new List<EntityAnswer>();
-        while (answers.Count < count) answers.AddRange((await ExpectMsgAsync<EntityAnswers>(TimeSpan.FromSeconds(20))).Items);
+        while (answers.Count < count)
+            answers.AddRange((await ExpectMsgAsync<EntityAnswers>(TimeSpan.FromSeconds(20))).Items);
         return answers;
     }
 }

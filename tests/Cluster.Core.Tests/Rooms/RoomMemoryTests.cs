@@ -29,20 +29,38 @@ public class RoomMemoryTests
     {
         var say = new SayCommand("ann", "secret");
         var copy = new RoomMemory(new ChatRoom());
-        foreach (var command in (RoomCommand[])[new JoinCommand("ann"), say, new DeleteCommand("ann", 2) { Original = say.ToEvent() }])
+        foreach (
+            var command in (RoomCommand[])
+                [new JoinCommand("ann"), say, new DeleteCommand("ann", 2) { Original = say.ToEvent() }]
+        )
         {
             var stored = Take(_room.Head + 1, 0, command).Stored!;
-            if (_room.Head == snapshotAt) copy.Restore(_room.Save(0), _room.Head);
-            else if (_room.Head > snapshotAt) copy.Replay(stored.Event is SaidEvent ? stored with { Mark = 0 } : stored, _room.Head);
+            if (_room.Head == snapshotAt)
+                copy.Restore(_room.Save(0), _room.Head);
+            else if (_room.Head > snapshotAt)
+                copy.Replay(stored.Event is SaidEvent ? stored with { Mark = 0 } : stored, _room.Head);
         }
 
         foreach (var room in (RoomMemory[])[_room, copy])
         {
             Assert.Equal(2, room.Take(say, new CommandId(Client, 2), 0, 0).Reply?.Seq);
             Assert.All(
-                [say with { HasKey = true }, new LeaveCommand("ann"), new DeleteCommand("ann", 2), new ManageCommand("ann", RoomAct.Ban, "bob")],
-                (RoomCommand other) => Assert.Equal(HostFailure.IdUsed, room.Take(other, new CommandId(Client, 2), 0, 0).Failure?.Kind));
-            Assert.Equal([true, false, true], room.Save(0).Clients.Single().Commands.Select(executed => executed.Mark != 0));
+                [
+                    say with
+                    {
+                        HasKey = true,
+                    },
+                    new LeaveCommand("ann"),
+                    new DeleteCommand("ann", 2),
+                    new ManageCommand("ann", RoomAct.Ban, "bob"),
+                ],
+                (RoomCommand other) =>
+                    Assert.Equal(HostFailure.IdUsed, room.Take(other, new CommandId(Client, 2), 0, 0).Failure?.Kind)
+            );
+            Assert.Equal(
+                [true, false, true],
+                room.Save(0).Clients.Single().Commands.Select(executed => executed.Mark != 0)
+            );
         }
     }
 
@@ -52,7 +70,10 @@ public class RoomMemoryTests
         Take(1, 0, new JoinCommand("ann"));
         Take(2, 1, new ManageCommand("ann", RoomAct.Invite, "bob"));
 
-        Assert.Equal([MemberChange.Gone("bob")], Take(3, 2, new ManageCommand("ann", RoomAct.Ban, "bob")).Stored!.Changes);
+        Assert.Equal(
+            [MemberChange.Gone("bob")],
+            Take(3, 2, new ManageCommand("ann", RoomAct.Ban, "bob")).Stored!.Changes
+        );
         Assert.Empty(Take(4, 3, new ManageCommand("ann", RoomAct.Ban, "eve")).Stored!.Changes);
     }
 
@@ -97,7 +118,9 @@ public class RoomMemoryTests
     public void A_missing_event_is_told()
     {
         _room.Replay(new StoredEvent(new CreatedEvent("ann"), 0, default, 1), 1);
-        Assert.Throws<InvalidDataException>(() => _room.Replay(new StoredEvent(new SaidEvent("ann", "hi"), 0, default, 1), 3));
+        Assert.Throws<InvalidDataException>(() =>
+            _room.Replay(new StoredEvent(new SaidEvent("ann", "hi"), 0, default, 1), 3)
+        );
     }
 
     /// <summary>Random commands of few clients, some sent again; each time the room is saved or only replayed at another place.</summary>
@@ -110,32 +133,51 @@ public class RoomMemoryTests
     {
         var random = new Random(seed);
         string[] users = ["ann", "bob", "cid"];
-        var (events, snapshot, calls) = (new List<StoredEvent>(), (Seq: 0L, Content: (RoomSnapshot?)null), new List<(CommandId Id, RoomCommand Command)>());
+        var (events, snapshot, calls) = (
+            new List<StoredEvent>(),
+            (Seq: 0L, Content: (RoomSnapshot?)null),
+            new List<(CommandId Id, RoomCommand Command)>()
+        );
         for (var i = 0; i < 3_000; i++)
         {
             var user = users[random.Next(users.Length)];
-            var call = calls.Count > 0 && random.Next(5) == 0
-                ? calls[random.Next(Math.Max(0, calls.Count - 300), calls.Count)]
-                : (Id: new CommandId(new ClientId((UInt128)random.Next(1, 4)), i + 1), Command: (RoomCommand)(random.Next(6) switch
-                {
-                    0 => new JoinCommand(user),
-                    1 => new LeaveCommand(user),
-                    _ => new SayCommand(user, "hi"),
-                }));
+            var call =
+                calls.Count > 0 && random.Next(5) == 0
+                    ? calls[random.Next(Math.Max(0, calls.Count - 300), calls.Count)]
+                    : (
+                        Id: new CommandId(new ClientId((UInt128)random.Next(1, 4)), i + 1),
+                        Command: (RoomCommand)(
+                            random.Next(6) switch
+                            {
+                                0 => new JoinCommand(user),
+                                1 => new LeaveCommand(user),
+                                _ => new SayCommand(user, "hi"),
+                            }
+                        )
+                    );
             calls.Add(call);
-            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i) is { Stored: { } stored } turn) events.AddRange(turn.Several ?? [stored]);
-            if (random.Next(1_000) == 0) snapshot = (_room.Head, _room.Save(i));
+            if (_room.Take(call.Command, call.Id, IRoomHost.Unordered, i) is { Stored: { } stored } turn)
+                events.AddRange(turn.Several ?? [stored]);
+            if (random.Next(1_000) == 0)
+                snapshot = (_room.Head, _room.Save(i));
         }
 
         var copy = new RoomMemory(new ChatRoom());
-        if (snapshot.Content is not null) copy.Restore(snapshot.Content, snapshot.Seq);
-        for (var seq = snapshot.Seq + 1; seq <= events.Count; seq++) copy.Replay(events[(int)seq - 1], seq);
+        if (snapshot.Content is not null)
+            copy.Restore(snapshot.Content, snapshot.Seq);
+        for (var seq = snapshot.Seq + 1; seq <= events.Count; seq++)
+            copy.Replay(events[(int)seq - 1], seq);
 
         Assert.Equal(_room.Head, copy.Head);
-        foreach (var user in users) Assert.Equal(_room.Standing(user), copy.Standing(user));
+        foreach (var user in users)
+            Assert.Equal(_room.Standing(user), copy.Standing(user));
         foreach (var (id, _) in calls.Where(c => events.Exists(e => e.Command == c.Id)).TakeLast(200))
-            Assert.Equal(_room.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000), copy.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000));
+            Assert.Equal(
+                _room.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000),
+                copy.Take(new SayCommand("ann", "again"), id, IRoomHost.Unordered, 3_000)
+            );
     }
 
-    private RoomTurn Take(long sequence, long after, RoomCommand command) => _room.Take(command, new CommandId(Client, sequence), after, 0);
+    private RoomTurn Take(long sequence, long after, RoomCommand command) =>
+        _room.Take(command, new CommandId(Client, sequence), after, 0);
 }

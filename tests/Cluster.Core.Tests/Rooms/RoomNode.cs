@@ -44,10 +44,25 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
                 sharding.rebalance-interval = 100 ms
               }
             }
-            """);
-        System = ActorSystem.Create("rooms", JournalSetup.Setup(store)
-            .And(BootstrapSetup.Create().WithConfig(ConfigurationFactory.ParseString(config ?? "").WithFallback(behind).WithFallback(ShardRegions.Config).WithFallback(JournalSetup.Config(store))))
-            .And(WireSerializer.Setup([.. RoomWire.Types, .. PresenceWire.Types])));
+            """
+        );
+        System = ActorSystem.Create(
+            "rooms",
+            JournalSetup
+                .Setup(store)
+                .And(
+                    BootstrapSetup
+                        .Create()
+                        .WithConfig(
+                            ConfigurationFactory
+                                .ParseString(config ?? "")
+                                .WithFallback(behind)
+                                .WithFallback(ShardRegions.Config)
+                                .WithFallback(JournalSetup.Config(store))
+                        )
+                )
+                .And(WireSerializer.Setup([.. RoomWire.Types, .. PresenceWire.Types]))
+        );
     }
 
     public ActorSystem System { get; }
@@ -69,7 +84,13 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     /// <param name="settings">Bounds of the rooms.</param>
     /// <param name="config">Goes before all other settings.</param>
     /// <param name="placement">Where rooms live.</param>
-    public static async Task<RoomNode> StartAsync(StoreAddress store, RoomNode? other = null, RoomSettings? settings = null, string? config = null, IShardAllocationStrategy? placement = null)
+    public static async Task<RoomNode> StartAsync(
+        StoreAddress store,
+        RoomNode? other = null,
+        RoomSettings? settings = null,
+        string? config = null,
+        IShardAllocationStrategy? placement = null
+    )
     {
         await s_warmUp.Value;
         return await JoinAsync(store, other, settings ?? new RoomSettings(), config, placement);
@@ -82,23 +103,44 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         var patient = new RoomSettings { AskTimeout = TimeSpan.FromMinutes(2) };
         await using var node = await JoinAsync(store.Address, other: null, patient, config: null, placement: null);
         await using var second = await JoinAsync(store.Address, node, patient, config: null, placement: null);
-        await Task.WhenAll(Enumerable.Range(0, 10).Select(async number =>
-        {
-            await second.Client.JoinAsync($"warm-up-{number}", "ann");
-            await node.Client.SayAsync($"warm-up-{number}", "ann", "hello");
-            await new PresenceClient(second.Host).OnlineAsync([$"user-{number}"]);
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(async number =>
+                {
+                    await second.Client.JoinAsync($"warm-up-{number}", "ann");
+                    await node.Client.SayAsync($"warm-up-{number}", "ann", "hello");
+                    await new PresenceClient(second.Host).OnlineAsync([$"user-{number}"]);
+                })
+        );
     }
 
     private static async Task<RoomNode> JoinAsync(
-        StoreAddress store, RoomNode? other, RoomSettings settings, string? config, IShardAllocationStrategy? placement)
+        StoreAddress store,
+        RoomNode? other,
+        RoomSettings settings,
+        string? config,
+        IShardAllocationStrategy? placement
+    )
     {
         var node = new RoomNode(store, settings, config);
-        if (store.IsPostgres && other is null) await RoomWarmUp.RunAsync(node.System, "\u0001warm-up", node._journal);
+        if (store.IsPostgres && other is null)
+            await RoomWarmUp.RunAsync(node.System, "\u0001warm-up", node._journal);
         var cluster = Cluster.Get(node.System);
         await cluster.JoinAsync(Cluster.Get((other ?? node).System).SelfAddress);
-        node.Rooms = await ChatRoomRegion.StartAsync(node.System, new RegionPlan(ChatRoomRegion.TypeName), settings, node.Host.Owners, placement);
-        var presence = await PresenceRegion.StartAsync(node.System, new RegionPlan(PresenceRegion.TypeName), node._presence, TimeProvider.System);
+        node.Rooms = await ChatRoomRegion.StartAsync(
+            node.System,
+            new RegionPlan(ChatRoomRegion.TypeName),
+            settings,
+            node.Host.Owners,
+            placement
+        );
+        var presence = await PresenceRegion.StartAsync(
+            node.System,
+            new RegionPlan(PresenceRegion.TypeName),
+            node._presence,
+            TimeProvider.System
+        );
         node.Host.Start(node.System, node.Rooms, presence);
         return node;
     }

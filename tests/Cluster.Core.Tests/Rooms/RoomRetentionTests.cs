@@ -15,5 +15,8 @@ public class RoomRetentionTests
     [InlineData(365, 0, 2, 10_000_000, false)]
     [InlineData(0, 10_000, 0.9, 1_000_000, false)] // Those of the last day stay in any case.
     public void An_event_goes_by_age_or_by_number(double days, long rows, double old, long behind, bool goes) =>
-        Assert.Equal(goes, new EventRetention(TimeSpan.FromDays(days), rows).LetsGo(5, Now - TimeSpan.FromDays(old), 5 + behind, Now));
+        Assert.Equal(
+            goes,
+            new EventRetention(TimeSpan.FromDays(days), rows).LetsGo(5, Now - TimeSpan.FromDays(old), 5 + behind, Now)
+        );
 }

@@ -18,7 +18,12 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
         using var store = new TestStore();
         await RestoreAsync(store);
         var (former, current) = (IndexTables.Former(store.Address), new IndexTables(store.Address));
-        var sizes = new IndexSizes { Small = 100, Full = 500, BacklogMax = 300 };
+        var sizes = new IndexSizes
+        {
+            Small = 100,
+            Full = 500,
+            BacklogMax = 300,
+        };
         using var journal = new RoomJournal(store.Address);
         var search = new MessageSearch(journal) { Sizes = sizes, ExpectsIndex = true };
         await using var indexer = new SearchIndexer(store.Address, sizes);
@@ -48,24 +53,42 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
             With = akka =>
             {
                 var features = CoreFeatures.Of(akka);
-                features.Get<SearchFeature>().Search.Sizes = new() { Small = 1, LookEvery = TimeSpan.FromMilliseconds(20) };
-                if (features.State.Name == "old") features.State.Capabilities.Add(SearchFeature.IndexesFormer);
+                features.Get<SearchFeature>().Search.Sizes = new()
+                {
+                    Small = 1,
+                    LookEvery = TimeSpan.FromMilliseconds(20),
+                };
+                if (features.State.Name == "old")
+                    features.State.Capabilities.Add(SearchFeature.IndexesFormer);
             },
         };
         var nodes = await net.StartInOrderAsync("new", "old");
-        await TestCluster.UntilAsync("the new node has read the old one's row",
-            () => nodes[0].Node.Snapshot.Members.Count(), found => found == 2);
+        await TestCluster.UntilAsync(
+            "the new node has read the old one's row",
+            () => nodes[0].Node.Snapshot.Members.Count(),
+            found => found == 2
+        );
         var store = nodes[0].Node.Store;
         var (former, current, reader) = (IndexTables.Former(store), new IndexTables(store), new StoreReader(store));
         await using (var line = new StoreLine(store))
-            await line.TransactAsync(db => db.RunAsync($"INSERT INTO {former.Segments} VALUES(1, 1, 0, 1, 2, 0, 0, 0, 0, 0)"));
+            await line.TransactAsync(db =>
+                db.RunAsync($"INSERT INTO {former.Segments} VALUES(1, 1, 0, 1, 2, 0, 0, 0, 0, 0)")
+            );
 
         await TestNet.AnswerAsync(() => nodes[0].Rooms.JoinAsync("lobby", "ann"));
-        await TestCluster.UntilAsync("the new index is built", () => current.LiveAsync(reader), segments => segments.Count > 0);
+        await TestCluster.UntilAsync(
+            "the new index is built",
+            () => current.LiveAsync(reader),
+            segments => segments.Count > 0
+        );
         Assert.Single(await former.LiveAsync(reader));
 
         await nodes[1].StopAsync();
-        await TestCluster.UntilAsync("the former index is dropped", () => former.LiveAsync(reader), segments => segments.Count == 0);
+        await TestCluster.UntilAsync(
+            "the former index is dropped",
+            () => former.LiveAsync(reader),
+            segments => segments.Count == 0
+        );
     }
 
     [Fact]
@@ -78,7 +101,8 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
         var node = net.Start("ann");
         await node.ServesWithAsync();
         await node.Rooms.JoinAsync("lobby", "ann");
-        for (var number = 1; number <= 20; number++) await node.Rooms.SayAsync("lobby", "ann", $"line {number}");
+        for (var number = 1; number <= 20; number++)
+            await node.Rooms.SayAsync("lobby", "ann", $"line {number}");
 
         var found = await node.Rooms.SearchAsync("ann", "2", limit: 2);
 
@@ -88,7 +112,9 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
     private static async Task RestoreAsync(TestStore store)
     {
         var copy = $"{store.File}.recorded";
-        await using (var packed = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "releases", "e811d33", "sqlite.db.gz")))
+        await using (
+            var packed = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "releases", "e811d33", "sqlite.db.gz"))
+        )
         await using (var unpacked = new GZipStream(packed, CompressionMode.Decompress))
         await using (var file = File.Create(copy))
             await unpacked.CopyToAsync(file);
@@ -106,13 +132,14 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
     private static async Task<List<string>> FindAsync(MessageSearch search, string user, string text)
     {
         List<string> found = [];
-        for (var before = 0L; ;)
+        for (var before = 0L; ; )
         {
             var page = await search.InRoomsOfAsync(user, new(text), before, 20);
             Assert.False(page.IsPartial);
             found.AddRange(page.Found.Select(hit => ((SaidEvent)hit.Item.Event).Text));
             before = page.Before;
-            if (before == 0) return found;
+            if (before == 0)
+                return found;
         }
     }
 }

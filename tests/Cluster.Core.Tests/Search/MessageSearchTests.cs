@@ -12,16 +12,42 @@ public sealed class SqliteMessageSearchTests() : MessageSearchTests(new TestStor
 
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class PostgresMessageSearchTests(PostgresOwnRoomsTests.Server server)
-    : MessageSearchTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))), IClassFixture<PostgresOwnRoomsTests.Server>;
+    : MessageSearchTests(new TestStore(server.Postgres.Store(PostgresServer.NewSchema()))),
+        IClassFixture<PostgresOwnRoomsTests.Server>;
 
 /// <summary>With an index of tiny segments, so that a few hundred messages take every path.</summary>
 public abstract class MessageSearchTests : IAsyncLifetime
 {
     private static readonly string s_private = RoomKey.Private("x8Fq");
     private static readonly string[] s_words =
-        ["red", "box", "ledger", "Fußweg", "会議", "ｶﾒﾗ", "a", "%", "qa", "reddish", "أحمد", "احمد", "강", "가", "oﬃce", "fi"];
+    [
+        "red",
+        "box",
+        "ledger",
+        "Fußweg",
+        "会議",
+        "ｶﾒﾗ",
+        "a",
+        "%",
+        "qa",
+        "reddish",
+        "أحمد",
+        "احمد",
+        "강",
+        "가",
+        "oﬃce",
+        "fi",
+    ];
 
-    private readonly IndexSizes _sizes = new() { Small = 8, Full = 40, BytesMax = 3_000, BacklogMax = 60, ReadsMax = 25, RebuildAfter = TimeSpan.FromHours(1) };
+    private readonly IndexSizes _sizes = new()
+    {
+        Small = 8,
+        Full = 40,
+        BytesMax = 3_000,
+        BacklogMax = 60,
+        ReadsMax = 25,
+        RebuildAfter = TimeSpan.FromHours(1),
+    };
     private readonly TestStore _store;
     private readonly FilledJournal _journal;
     private readonly RoomJournal _rooms;
@@ -53,16 +79,25 @@ public abstract class MessageSearchTests : IAsyncLifetime
     {
         var random = new Random(25);
         await _journal.AddAsync("yard", new CreatedEvent("bob"));
-        await _journal.AddAsync(s_private, new CreatedEvent("bob"), new SaidEvent("bob", string.Join(' ', s_words)), new JoinedEvent("ann"));
+        await _journal.AddAsync(
+            s_private,
+            new CreatedEvent("bob"),
+            new SaidEvent("bob", string.Join(' ', s_words)),
+            new JoinedEvent("ann")
+        );
         for (var round = 0; round < 25; round++)
         {
             foreach (var room in (string[])["lobby", "yard", s_private])
             {
                 var messages = _journal.Rooms[room].FindAll(item => item.Event is SaidEvent { IsDeleted: false });
                 await _journal.AddAsync(room, Enumerable.Range(0, random.Next(1, 12)).Select(_ => Said()));
-                if (messages.Count == 0) continue;
+                if (messages.Count == 0)
+                    continue;
                 var of = messages[random.Next(messages.Count)].Seq;
-                await _journal.AddAsync(room, random.Next(3) == 0 ? new DeletedEvent("bob", of) : new EditedEvent("bob", of, Text()));
+                await _journal.AddAsync(
+                    room,
+                    random.Next(3) == 0 ? new DeletedEvent("bob", of) : new EditedEvent("bob", of, Text())
+                );
             }
 
             await IndexAsync(round % 4 == 0 ? _sizes with { RebuildAfter = TimeSpan.Zero } : _sizes);
@@ -72,21 +107,30 @@ public abstract class MessageSearchTests : IAsyncLifetime
                 Since = random.Next(4) == 0 ? _journal.Now - random.Next(300) : 0,
                 Until = random.Next(4) == 0 ? _journal.Now - random.Next(100) : long.MaxValue,
             };
-            Assert.Equal(Expected(query, "lobby", s_private), await AllPagesAsync(before => _search.InRoomsOfAsync("ann", query, before, 7)));
+            Assert.Equal(
+                Expected(query, "lobby", s_private),
+                await AllPagesAsync(before => _search.InRoomsOfAsync("ann", query, before, 7))
+            );
             foreach (var inRoom in (MessageQuery[])[query, new("") { ReplyTo = 3 }])
             {
                 var end = _journal.Rooms[s_private].Count + 1;
-                Assert.Equal(Expected(inRoom, s_private), await AllPagesAsync(before => _search.InRoomAsync(s_private, inRoom, before > 0 ? before : end, 3, 7)));
+                Assert.Equal(
+                    Expected(inRoom, s_private),
+                    await AllPagesAsync(before =>
+                        _search.InRoomAsync(s_private, inRoom, before > 0 ? before : end, 3, 7)
+                    )
+                );
             }
         }
 
         Assert.InRange(Count(_tables.Segments), 5, 30);
 
-        SaidEvent Said() => new(random.Next(2) == 0 ? "ann" : "bob", Text())
-        {
-            Reply = random.Next(4),
-            Files = random.Next(4) == 0 ? [FileOf(Text(most: 1))] : [],
-        };
+        SaidEvent Said() =>
+            new(random.Next(2) == 0 ? "ann" : "bob", Text())
+            {
+                Reply = random.Next(4),
+                Files = random.Next(4) == 0 ? [FileOf(Text(most: 1))] : [],
+            };
 
         string Text(int most = 5) => string.Join(' ', random.GetItems(s_words, random.Next(1, most + 1)));
     }
@@ -108,11 +152,18 @@ public abstract class MessageSearchTests : IAsyncLifetime
     [Fact]
     public async Task While_the_index_is_built_the_pages_of_a_search_are_complete()
     {
-        await _journal.AddAsync("lobby", Enumerable.Range(0, 250).Select(number => new SaidEvent("ann", $"oﬃce {number % 3}")));
+        await _journal.AddAsync(
+            "lobby",
+            Enumerable.Range(0, 250).Select(number => new SaidEvent("ann", $"oﬃce {number % 3}"))
+        );
         await _journal.AddAsync("yard", [new CreatedEvent("bob"), .. Chatter(130)]);
         _search.ExpectsIndex = true;
         await using var indexer = new SearchIndexer(_store.Address, _sizes);
-        var expected = Enumerable.Range(0, 250).Where(number => number % 3 == 1).Select(number => number + 2L).Reverse();
+        var expected = Enumerable
+            .Range(0, 250)
+            .Where(number => number % 3 == 1)
+            .Select(number => number + 2L)
+            .Reverse();
 
         do Assert.Equal(expected, await FindAsync("office 1"));
         while (await indexer.StepAsync(default));
@@ -128,7 +179,9 @@ public abstract class MessageSearchTests : IAsyncLifetime
         _store.Execute($"INSERT INTO {erasures} VALUES('eve', 1000, 0, 0, 0, '')");
         await IndexAsync(_sizes);
 
-        _store.Execute($"UPDATE {journal} SET message = (SELECT message FROM {journal} WHERE sequence_number = 3) WHERE sequence_number = 2");
+        _store.Execute(
+            $"UPDATE {journal} SET message = (SELECT message FROM {journal} WHERE sequence_number = 3) WHERE sequence_number = 2"
+        );
         _store.Execute($"UPDATE {erasures} SET done = 1");
         Assert.True(await IsListedAsync("secret"));
         await IndexAsync(_sizes);
@@ -140,7 +193,10 @@ public abstract class MessageSearchTests : IAsyncLifetime
     [Fact]
     public async Task An_erasure_that_a_node_of_0_2_1_has_taken_over_leaves_no_segment_held()
     {
-        await _journal.AddAsync("lobby", [new SaidEvent("eve", "secret"), .. Chatter(50), new SaidEvent("ann", "zebra")]);
+        await _journal.AddAsync(
+            "lobby",
+            [new SaidEvent("eve", "secret"), .. Chatter(50), new SaidEvent("ann", "zebra")]
+        );
         await _journal.AddAsync("lobby", Chatter(40));
         await IndexAsync(_sizes);
         await using var line = new StoreLine(_store.Address);
@@ -225,13 +281,31 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await IndexAsync(_sizes);
         Assert.True(await IsListedAsync("secret"));
 
-        if (fate == "expired") _store.Execute($"DELETE FROM {_store.Address.Table("ac_journal")} WHERE sequence_number <= 2");
-        else await _journal.AddAsync("lobby", fate == "edited" ? new EditedEvent("ann", 2, "public") : new DeletedEvent("ann", 2));
-        await using var indexer = new SearchIndexer(_store.Address, _sizes with { RebuildAfter = TimeSpan.Zero, CompareEvery = TimeSpan.Zero });
-        if (fate == "dropped") await indexer.DropAsync(default);
-        else for (var step = 0; step < 4; step++) await indexer.StepAsync(default);
+        if (fate == "expired")
+            _store.Execute($"DELETE FROM {_store.Address.Table("ac_journal")} WHERE sequence_number <= 2");
+        else
+            await _journal.AddAsync(
+                "lobby",
+                fate == "edited" ? new EditedEvent("ann", 2, "public") : new DeletedEvent("ann", 2)
+            );
+        await using var indexer = new SearchIndexer(
+            _store.Address,
+            _sizes with
+            {
+                RebuildAfter = TimeSpan.Zero,
+                CompareEvery = TimeSpan.Zero,
+            }
+        );
+        if (fate == "dropped")
+            await indexer.DropAsync(default);
+        else
+            for (var step = 0; step < 4; step++)
+                await indexer.StepAsync(default);
 
-        Assert.Equal((false, fate == "edited", 0), (await IsListedAsync("secret"), await IsListedAsync("public"), Count(_tables.Edits)));
+        Assert.Equal(
+            (false, fate == "edited", 0),
+            (await IsListedAsync("secret"), await IsListedAsync("public"), Count(_tables.Edits))
+        );
     }
 
     [Fact]
@@ -249,37 +323,47 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
         await IndexAsync(_sizes);
         var segments = await _tables.LiveAsync(new StoreReader(_store.Address));
-        Assert.Equal(segments.SkipLast(1).Select(segment => segment.Last), segments.Skip(1).Select(segment => segment.After));
-        Assert.Equal((segments.Count, segments.Sum(segment => segment.Parts)), (Count(_tables.Segments), Count(_tables.Parts)));
+        Assert.Equal(
+            segments.SkipLast(1).Select(segment => segment.Last),
+            segments.Skip(1).Select(segment => segment.After)
+        );
+        Assert.Equal(
+            (segments.Count, segments.Sum(segment => segment.Parts)),
+            (Count(_tables.Segments), Count(_tables.Parts))
+        );
     }
 
-    private static IEnumerable<RoomEvent> Chatter(int count) => Enumerable.Range(0, count).Select(number => new SaidEvent("ann", $"line {number}"));
+    private static IEnumerable<RoomEvent> Chatter(int count) =>
+        Enumerable.Range(0, count).Select(number => new SaidEvent("ann", $"line {number}"));
 
     private static RoomFile FileOf(string name) => new(Guid.NewGuid().ToString("N"), name, "text/plain", 3);
 
     private static async Task<List<(string, long)>> AllPagesAsync(Func<long, Task<MessagePage>> read)
     {
         List<(string, long)> found = [];
-        for (var before = 0L; ;)
+        for (var before = 0L; ; )
         {
             var page = await read(before);
             Assert.False(page.IsPartial);
             found.AddRange(page.Found.Select(hit => (hit.Room, hit.Item.Seq)));
-            if ((before = page.Before) == 0) return found;
+            if ((before = page.Before) == 0)
+                return found;
         }
     }
 
     private async Task<List<long>> FindAsync(string text) =>
-        (await AllPagesAsync(before => _search.InRoomsOfAsync("ann", new(text), before, 7))).ConvertAll(hit => hit.Item2);
+        (await AllPagesAsync(before => _search.InRoomsOfAsync("ann", new(text), before, 7))).ConvertAll(hit =>
+            hit.Item2
+        );
 
     private List<(string, long)> Expected(MessageQuery query, params string[] rooms) =>
-    [
-        .. from room in rooms
-           from item in _journal.Rooms[room]
-           where query.Matches(item) && (room != s_private || item.Seq >= 3)
-           orderby item.AtUnixMs descending
-           select (room, item.Seq),
-    ];
+        [
+            .. from room in rooms
+            from item in _journal.Rooms[room]
+            where query.Matches(item) && (room != s_private || item.Seq >= 3)
+            orderby item.AtUnixMs descending
+            select (room, item.Seq),
+        ];
 
     private async Task IndexAsync(IndexSizes sizes)
     {
@@ -298,7 +382,9 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
     private async Task<bool> IsListedAsync(string word)
     {
-        var parts = await new StoreReader(_store.Address).ReadAsync(new($"SELECT data FROM {_tables.Parts}"), row => row.GetFieldValue<byte[]>(0));
+        var parts = await new StoreReader(_store.Address).ReadAsync(new($"SELECT data FROM {_tables.Parts}"), row =>
+            row.GetFieldValue<byte[]>(0)
+        );
         return SearchKeys.Of(new MessageQuery(word)).Any(key => parts.Any(part => !Postings.Find(part, key).IsEmpty));
     }
 }

@@ -101,7 +101,14 @@ public sealed class SearchTextTests
     public void Every_part_of_a_text_is_found_in_either_case_through_the_index()
     {
         var random = new Random(25);
-        string[] pieces = [.. "aZ ß\tİıſΣςǅÅÅﬃĳ㎏か語한가أةکך٣ொ%'ʼ\u0301\u064e\u0640\u200d\u00ad".Select(c => $"{c}"), "ｶﾞ", "𐐨", "😀", "𝐛"];
+        string[] pieces =
+        [
+            .. "aZ ß\tİıſΣςǅÅÅﬃĳ㎏か語한가أةکך٣ொ%'ʼ\u0301\u064e\u0640\u200d\u00ad".Select(c => $"{c}"),
+            "ｶﾞ",
+            "𐐨",
+            "😀",
+            "𝐛",
+        ];
         for (var round = 0; round < 20_000; round++)
         {
             var text = random.GetItems(pieces, random.Next(1, 12));

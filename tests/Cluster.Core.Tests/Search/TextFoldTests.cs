@@ -10,7 +10,11 @@ public sealed class TextFoldTests
     /// <summary>The planes that have characters, without private use.</summary>
     private static readonly string[] s_characters =
     [
-        .. Enumerable.Range(0, 0x30000).Concat(Enumerable.Range(0xe0000, 0x1000)).Where(Rune.IsValid).Select(char.ConvertFromUtf32),
+        .. Enumerable
+            .Range(0, 0x30000)
+            .Concat(Enumerable.Range(0xe0000, 0x1000))
+            .Where(Rune.IsValid)
+            .Select(char.ConvertFromUtf32),
     ];
 
     [Fact]

@@ -18,12 +18,20 @@ public sealed class DutyOptionsTests
     [InlineData("Notify:Mail:Events=all", "give some of")]
     [InlineData("Notify:Webhook:Url=file:///tmp/x", "give an http or https URL")]
     [InlineData("Secret=0123456789abcdef|Notify:Webhook:Secret=0123456789abcdef", "is the cluster's secret")]
-    [InlineData("Node:DisableLan=true|Media:Janus=janus|Media:PublicAddress=192.168.0.7", "would announce a LAN address")]
+    [InlineData(
+        "Node:DisableLan=true|Media:Janus=janus|Media:PublicAddress=192.168.0.7",
+        "would announce a LAN address"
+    )]
     public void What_cannot_be_is_refused_at_start(string settings, string why)
     {
         var options = new ClusterOptions();
-        var unread = ClusterOptionsBinder.Bind(options, settings.Split('|').Select(s => s.Split('=')).Select(s => KeyValuePair.Create($"Cluster:{s[0]}", s[1])));
-        Assert.Contains(unread.Concat(ClusterOptionsValidator.Faults(options)), fault => fault.Contains(why, StringComparison.Ordinal));
+        var unread = ClusterOptionsBinder.Bind(
+            options,
+            settings.Split('|').Select(s => s.Split('=')).Select(s => KeyValuePair.Create($"Cluster:{s[0]}", s[1]))
+        );
+        Assert.Contains(unread.Concat(ClusterOptionsValidator.Faults(options)), fault =>
+            fault.Contains(why, StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -31,6 +39,17 @@ public sealed class DutyOptionsTests
     [InlineData("http://[fd00::7]", false)]
     [InlineData("http://cam2.local", false)]
     [InlineData("https://cam2.example.com", true)]
-    public void A_node_without_LAN_announces_no_such_address(string url, bool isAnnounced) => Assert.Equal(
-        isAnnounced ? url : "", new Incarnation { Id = 1, Name = "a", Address = "", Uid = 1 }.With(new ClusterOptions { Node = { Clients = url, DisableLan = true } }.ForRuntime(), []).Url);
+    public void A_node_without_LAN_announces_no_such_address(string url, bool isAnnounced) =>
+        Assert.Equal(
+            isAnnounced ? url : "",
+            new Incarnation
+            {
+                Id = 1,
+                Name = "a",
+                Address = "",
+                Uid = 1,
+            }
+                .With(new ClusterOptions { Node = { Clients = url, DisableLan = true } }.ForRuntime(), [])
+                .Url
+        );
 }

@@ -12,7 +12,8 @@ public sealed class HandshakeTests(ITestOutputHelper output)
     [Fact]
     public async Task A_transport_that_knows_nothing_of_the_secret_is_refused()
     {
-        const string Open = "akka.remote.dot-netty.tcp.transport-class = \"Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote\"";
+        const string Open =
+            "akka.remote.dot-netty.tcp.transport-class = \"Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote\"";
         await using var net = new TestNet(output) { With = akka => akka.AddHocon(Open, HoconAddMode.Prepend) };
         Assert.Equal(ExitCodes.Refused, await net.Start("ann").Ended.WaitAsync(TestCluster.Patience));
         await net.NotedAsync("Remove transport-class");
@@ -26,7 +27,10 @@ public sealed class HandshakeTests(ITestOutputHelper output)
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
 
-        ann.System.ActorSelection($"{ann.Node.Membership!.Self.Address[..(ann.Node.Membership.Self.Address.LastIndexOf(':') + 1)]}{((IPEndPoint)listener.LocalEndpoint).Port}/user/anybody").Tell("hello", ActorRefs.NoSender);
+        ann.System.ActorSelection(
+                $"{ann.Node.Membership!.Self.Address[..(ann.Node.Membership.Self.Address.LastIndexOf(':') + 1)]}{((IPEndPoint)listener.LocalEndpoint).Port}/user/anybody"
+            )
+            .Tell("hello", ActorRefs.NoSender);
         using (await listener.AcceptTcpClientAsync()) { } // As of a process that is killed while it is frozen.
 
         await net.NotedAsync("No link to");

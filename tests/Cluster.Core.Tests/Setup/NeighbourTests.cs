@@ -24,26 +24,46 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
     public async Task WithRemoting_may_stand_before_or_after_it(bool isBefore)
     {
         Action<AkkaConfigurationBuilder> remoting = akka => akka.WithRemoting("127.0.0.1", 0);
-        await RunAsync(isBefore ? remoting : null, isBefore ? null : remoting, system => Assert.Single(Akka.Cluster.Cluster.Get(system).State.Members));
+        await RunAsync(isBefore ? remoting : null, isBefore ? null : remoting, system =>
+            Assert.Single(Akka.Cluster.Cluster.Get(system).State.Members)
+        );
     }
 
     [Fact]
-    public Task WithClustering_before_it_leaves_our_times_of_sharding_and_the_applications_own() => RunAsync(
-        akka => akka.WithClustering().AddHocon("akka.cluster.sharding.shard-failure-backoff = 7s", HoconAddMode.Prepend),
-        null,
-        system => Assert.Equal(
-            (TimeSpan.FromMilliseconds(190), TimeSpan.FromSeconds(7)),
-            ClusterShardingSettings.Create(system).TuningParameters is var tuning ? (tuning.RetryInterval, tuning.ShardFailureBackoff) : default));
+    public Task WithClustering_before_it_leaves_our_times_of_sharding_and_the_applications_own() =>
+        RunAsync(
+            akka =>
+                akka.WithClustering()
+                    .AddHocon("akka.cluster.sharding.shard-failure-backoff = 7s", HoconAddMode.Prepend),
+            null,
+            system =>
+                Assert.Equal(
+                    (TimeSpan.FromMilliseconds(190), TimeSpan.FromSeconds(7)),
+                    ClusterShardingSettings.Create(system).TuningParameters is var tuning
+                        ? (tuning.RetryInterval, tuning.ShardFailureBackoff)
+                        : default
+                )
+        );
 
     [Fact]
-    public Task Seed_nodes_form_no_second_cluster_and_are_warned_of() => RunAsync(
-        null,
-        akka => akka.WithClustering(new Akka.Cluster.Hosting.ClusterOptions { SeedNodes = [$"akka.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}"] }),
-        system =>
-        {
-            Assert.Empty(Akka.Cluster.Cluster.Get(system).Settings.SeedNodes);
-            Assert.Contains(_logged, line => line.Contains("akka.cluster.seed-nodes is ignored", StringComparison.Ordinal));
-        });
+    public Task Seed_nodes_form_no_second_cluster_and_are_warned_of() =>
+        RunAsync(
+            null,
+            akka =>
+                akka.WithClustering(
+                    new Akka.Cluster.Hosting.ClusterOptions
+                    {
+                        SeedNodes = [$"akka.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}"],
+                    }
+                ),
+            system =>
+            {
+                Assert.Empty(Akka.Cluster.Cluster.Get(system).Settings.SeedNodes);
+                Assert.Contains(_logged, line =>
+                    line.Contains("akka.cluster.seed-nodes is ignored", StringComparison.Ordinal)
+                );
+            }
+        );
 
     [Fact]
     public async Task Akka_logs_through_ILogger_and_a_start_makes_no_dead_letter()
@@ -51,7 +71,12 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         await RunAsync(null, null, system =>
         {
             Akka.Event.LoggingExtensions.Warning(system.Log, "from Akka");
-            Assert.True(SpinWait.SpinUntil(() => _logged.Any(line => line.Contains("from Akka", StringComparison.Ordinal)), TimeSpan.FromSeconds(10)));
+            Assert.True(
+                SpinWait.SpinUntil(
+                    () => _logged.Any(line => line.Contains("from Akka", StringComparison.Ordinal)),
+                    TimeSpan.FromSeconds(10)
+                )
+            );
             Assert.DoesNotContain(_logged, line => line.Contains("dead letter", StringComparison.OrdinalIgnoreCase));
         });
     }
@@ -62,9 +87,13 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         var starts = new ConcurrentQueue<string>();
         await using var net = new TestNet(output)
         {
-            With = akka => akka.WithShardRegion<Order>(
-                "order", id => Props.Create(() => new Order(id, starts)), HashCodeMessageExtractor.Create(2, message =>
-                    message as string), new() { RememberEntities = true }),
+            With = akka =>
+                akka.WithShardRegion<Order>(
+                    "order",
+                    id => Props.Create(() => new Order(id, starts)),
+                    HashCodeMessageExtractor.Create(2, message => message as string),
+                    new() { RememberEntities = true }
+                ),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await ann.Region<Order>().Ask("order-17", TestCluster.Patience);
@@ -72,12 +101,18 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         await ann.StopAsync();
         await net.Start("ann").ServesWithAsync();
 
-        await TestCluster.UntilAsync("it starts unasked", () => starts.Count, count => count == 2, TimeSpan.FromSeconds(20));
+        await TestCluster.UntilAsync(
+            "it starts unasked",
+            () => starts.Count,
+            count => count == 2,
+            TimeSpan.FromSeconds(20)
+        );
     }
 
     public void Dispose()
     {
-        foreach (var line in _logged) output.WriteLine(line);
+        foreach (var line in _logged)
+            output.WriteLine(line);
         _folder.Remove();
     }
 
@@ -87,10 +122,19 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
 
     bool ILogger.IsEnabled(LogLevel logLevel) => true;
 
-    void ILogger.Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-        _logged.Enqueue(formatter(state, exception));
+    void ILogger.Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    ) => _logged.Enqueue(formatter(state, exception));
 
-    private async Task RunAsync(Action<AkkaConfigurationBuilder>? before, Action<AkkaConfigurationBuilder>? after, Action<ActorSystem> check)
+    private async Task RunAsync(
+        Action<AkkaConfigurationBuilder>? before,
+        Action<AkkaConfigurationBuilder>? after,
+        Action<ActorSystem> check
+    )
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(this);
@@ -99,10 +143,15 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
         {
             before?.Invoke(akka);
             akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
-            {
-                (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", _folder.FullName, Path.Combine(_folder.FullName, "cluster.db"));
-                (options.Node.Name, options.Node.Link) = ("ann", $"127.0.0.1:{TestPorts.Next()}");
-            }).WithChatRooms();
+                {
+                    (options.Secret, options.Data, options.Store.Sqlite) = (
+                        "only for tests",
+                        _folder.FullName,
+                        Path.Combine(_folder.FullName, "cluster.db")
+                    );
+                    (options.Node.Name, options.Node.Link) = ("ann", $"127.0.0.1:{TestPorts.Next()}");
+                })
+                .WithChatRooms();
             after?.Invoke(akka);
         });
         using var host = builder.Build();

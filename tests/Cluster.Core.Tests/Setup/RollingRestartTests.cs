@@ -22,6 +22,9 @@ public sealed class RollingRestartTests(ITestOutputHelper output)
         }
 
         await net.SayInRoomsAsync(nodes[1]);
-        Assert.Equal(Enumerable.Range(1, 8).Select(seq => (long)seq), (await nodes[0].Rooms.HistoryAsync("room0")).Select(e => e.Seq));
+        Assert.Equal(
+            Enumerable.Range(1, 8).Select(seq => (long)seq),
+            (await nodes[0].Rooms.HistoryAsync("room0")).Select(e => e.Seq)
+        );
     }
 }

@@ -28,14 +28,17 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public void A_number_may_be_grouped_and_a_list_may_be_an_array()
     {
-        var options = Read("""
+        var options = Read(
+            """
             {"Limits":{"Connections":"20,000"},"Retention":{"JournalAge":"365 days"},"Hosts":["node1","node2"],
                 "Origins":["https://a.example","https://b.example"],
              "Notify":{"Mail":{"To":["ann@example.com","bob@example.com"],"Server":"127.0.0.1"} } }
-            """);
+            """
+        );
         Assert.Equal(
             (20_000, "node1,node2", "https://a.example,https://b.example", "ann@example.com,bob@example.com"),
-            (options.Limits.Connections, options.Hosts, options.Origins, options.Notify.Mail.To));
+            (options.Limits.Connections, options.Hosts, options.Origins, options.Notify.Mail.To)
+        );
         Assert.Equal("node1,node2", Read("""{"Hosts":"node1;node2"}""").Hosts);
     }
 
@@ -50,20 +53,35 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
 
     [Theory]
     [InlineData("""{"Node":{"FrozenMax":"30"} }""", "Cluster:Node:FrozenMax is '30', which is read as 30 days.")]
-    [InlineData("""{"Retention":{"JournalAge":"48:00:00"} }""", "Cluster:Retention:JournalAge is '48:00:00', which is read as 48 days.")]
-    [InlineData("""{"Limits":{"PassivateAfter":"02:00"} }""", "Cluster:Limits:PassivateAfter is '02:00', which is read as 2 hours and 0 minutes.")]
-    [InlineData("""{"Secret":"FILE"}""", "Cluster:Secret is the path of a file, and that path itself is used as the value.")]
+    [InlineData(
+        """{"Retention":{"JournalAge":"48:00:00"} }""",
+        "Cluster:Retention:JournalAge is '48:00:00', which is read as 48 days."
+    )]
+    [InlineData(
+        """{"Limits":{"PassivateAfter":"02:00"} }""",
+        "Cluster:Limits:PassivateAfter is '02:00', which is read as 2 hours and 0 minutes."
+    )]
+    [InlineData(
+        """{"Secret":"FILE"}""",
+        "Cluster:Secret is the path of a file, and that path itself is used as the value."
+    )]
     public void What_is_probably_a_mistake_keeps_its_meaning_and_is_warned_of(string json, string warning) =>
-        Assert.StartsWith(warning, Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).Doubts), StringComparison.Ordinal);
+        Assert.StartsWith(
+            warning,
+            Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).Doubts),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Any_text_is_a_value_or_none()
     {
         const string Alphabet = "0123456789.,:_ -smhdy";
         var random = new Random(21);
-        var read = Enumerable.Range(0, 20_000)
+        var read = Enumerable
+            .Range(0, 20_000)
             .Select(_ => new string(random.GetItems<char>(Alphabet, random.Next(25))))
-            .Select((text, i) => TypedValues.Read(i % 2 == 0 ? typeof(TimeSpan) : typeof(int), text)).ToList();
+            .Select((text, i) => TypedValues.Read(i % 2 == 0 ? typeof(TimeSpan) : typeof(int), text))
+            .ToList();
         Assert.All(read, value => Assert.True(value is null or TimeSpan or int));
         Assert.Contains(read, value => value is TimeSpan);
     }
@@ -89,8 +107,13 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     private static ClusterNode NodeOf(string json)
     {
         var section = new ConfigurationBuilder()
-            .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes($$"""{"Cluster":{{json}}}"""))).Build().GetSection("Cluster");
-        return ClusterNode.Of(new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section, defaults =>
-            (defaults.Node.Name, defaults.Secret, defaults.Store.Sqlite) = ("node1", "only for tests", "cluster.db")));
+            .AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes($$"""{"Cluster":{{json}}}""")))
+            .Build()
+            .GetSection("Cluster");
+        return ClusterNode.Of(
+            new AkkaConfigurationBuilder(new ServiceCollection(), "collab").WithClusterNode(section, defaults =>
+                (defaults.Node.Name, defaults.Secret, defaults.Store.Sqlite) = ("node1", "only for tests", "cluster.db")
+            )
+        );
     }
 }

@@ -31,8 +31,23 @@ public sealed class ShardSpreadTests
     [InlineData("10 10", 1, "a3", "a3")]
     [InlineData("10 0!0", 1, "a3", "")]
     [InlineData("12 10", 0, "a0", "a1")]
-    public void A_pinned_shard_goes_to_its_node_and_stays_unless_that_drains(string nodes, int node, string shard, string leaving) => Assert.Equal(
-        leaving, string.Join(' ', ShardSpread.Leaving([.. Read(nodes).Select((s, i) => i == node ? s with { Pinned = [shard] } : s)], s_every, s_now)));
+    public void A_pinned_shard_goes_to_its_node_and_stays_unless_that_drains(
+        string nodes,
+        int node,
+        string shard,
+        string leaving
+    ) =>
+        Assert.Equal(
+            leaving,
+            string.Join(
+                ' ',
+                ShardSpread.Leaving(
+                    [.. Read(nodes).Select((s, i) => i == node ? s with { Pinned = [shard] } : s)],
+                    s_every,
+                    s_now
+                )
+            )
+        );
 
     [Theory]
     [InlineData("3 2 2", 1)]
@@ -53,9 +68,18 @@ public sealed class ShardSpreadTests
         {
             var drained = random.Next(3) == 0;
             var rounds = 1 + random.Next(200);
-            var shares = Enumerable.Range(0, 2 + random.Next(5)).Select(i => Share(i, random.Next(60), 1 + random.Next(4), drained && i == 0 ? s_now + (s_every * rounds) : null)).ToList();
+            var shares = Enumerable
+                .Range(0, 2 + random.Next(5))
+                .Select(i =>
+                    Share(i, random.Next(60), 1 + random.Next(4), drained && i == 0 ? s_now + (s_every * rounds) : null)
+                )
+                .ToList();
             var moves = 0;
-            for (var round = 0; ShardSpread.Leaving(shares, s_every, s_now + (s_every * round)) is { Count: > 0 } leaving; round++)
+            for (
+                var round = 0;
+                ShardSpread.Leaving(shares, s_every, s_now + (s_every * round)) is { Count: > 0 } leaving;
+                round++
+            )
             {
                 Assert.InRange(leaving.Count, 1, ShardSpread.AtOnceMax);
                 foreach (var shard in leaving)
@@ -69,25 +93,41 @@ public sealed class ShardSpreadTests
                     shares[to] = shares[to] with { Shards = shares[to].Shards.Add(shard) };
                 }
                 Assert.True((moves += leaving.Count) < 2_000, "They go round in circles.");
-                if (drained && round + 1 >= Math.Max(rounds, 60 / ShardSpread.AtOnceMax + 1)) Assert.Empty(shares[0].Shards);
+                if (drained && round + 1 >= Math.Max(rounds, 60 / ShardSpread.AtOnceMax + 1))
+                    Assert.Empty(shares[0].Shards);
             }
             var open = shares.Where(s => s.EmptyBy is null).ToList();
-            Assert.All(open, from => Assert.All(open, to => Assert.True((to.Shards.Length + 1) / to.Capacity >= from.Shards.Length / from.Capacity)));
+            Assert.All(open, from =>
+                Assert.All(open, to =>
+                    Assert.True((to.Shards.Length + 1) / to.Capacity >= from.Shards.Length / from.Capacity)
+                )
+            );
         }
     }
 
     private static List<ShardShare> Read(string nodes) =>
-    [
-        .. nodes.Split(' ').Select((text, i) =>
-        {
-            var parts = text.Split('!');
-            var (count, capacity) = parts[0].Split('*') is [var c, var k] ? (Number(c), Number(k)) : (Number(parts[0]), 1);
-            return Share(i, count, capacity, parts.Length > 1 ? s_now.AddSeconds(Number(parts[1])) : null);
-        }),
-    ];
+        [
+            .. nodes
+                .Split(' ')
+                .Select(
+                    (text, i) =>
+                    {
+                        var parts = text.Split('!');
+                        var (count, capacity) = parts[0].Split('*') is [var c, var k]
+                            ? (Number(c), Number(k))
+                            : (Number(parts[0]), 1);
+                        return Share(i, count, capacity, parts.Length > 1 ? s_now.AddSeconds(Number(parts[1])) : null);
+                    }
+                ),
+        ];
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
     private static ShardShare Share(int node, int count, double capacity, DateTimeOffset? emptyBy) =>
-        new(ActorRefs.Nobody, [.. Enumerable.Range(0, count).Select(i => $"{(char)('a' + node)}{i}")], capacity, emptyBy);
+        new(
+            ActorRefs.Nobody,
+            [.. Enumerable.Range(0, count).Select(i => $"{(char)('a' + node)}{i}")],
+            capacity,
+            emptyBy
+        );
 }

@@ -23,7 +23,9 @@ public sealed class StoreDowningTests : IAsyncLifetime
     [Fact]
     public async Task Of_two_the_younger_outlives_the_older()
     {
-        var (ann, bob) = await PairAsync(Sqlite, Sqlite, () => _store.Execute("SELECT count(*) FROM ac_life WHERE state = 'In'"));
+        var (ann, bob) = await PairAsync(Sqlite, Sqlite, () =>
+            _store.Execute("SELECT count(*) FROM ac_life WHERE state = 'In'")
+        );
         ann.System.Abort();
         await AloneAsync(bob);
     }
@@ -35,11 +37,15 @@ public sealed class StoreDowningTests : IAsyncLifetime
         using var server = new PostgresServer();
         using var cable = new StoreCable(new NpgsqlConnectionStringBuilder(server.ConnectionString).Port);
         var (ann, bob) = await PairAsync(
-            $"store.postgres = \"{server.ConnectionString};Port={cable.Port}\"", $"store.postgres = \"{server.ConnectionString}\"",
-            () => server.Execute("SELECT count(*) FROM actorcluster.ac_life WHERE state = 'In'"));
+            $"store.postgres = \"{server.ConnectionString};Port={cable.Port}\"",
+            $"store.postgres = \"{server.ConnectionString}\"",
+            () => server.Execute("SELECT count(*) FROM actorcluster.ac_life WHERE state = 'In'")
+        );
 
         cable.Pull();
-        await ((IRemoteActorRefProvider)ann.System.Provider).Transport.ManagementCommand(new SetThrottle(bob.SelfAddress, ThrottleTransportAdapter.Direction.Both, Blackhole.Instance));
+        await ((IRemoteActorRefProvider)ann.System.Provider).Transport.ManagementCommand(
+            new SetThrottle(bob.SelfAddress, ThrottleTransportAdapter.Direction.Both, Blackhole.Instance)
+        );
 
         await AloneAsync(bob);
         await ann.System.WhenTerminated.WaitAsync(TestCluster.Patience);
@@ -49,7 +55,11 @@ public sealed class StoreDowningTests : IAsyncLifetime
     public async Task A_second_cluster_on_the_same_store_stops()
     {
         var ann = Start(Sqlite);
-        await TestCluster.UntilAsync("ann is in", () => _store.Execute("SELECT state FROM ac_life"), state => state is "In");
+        await TestCluster.UntilAsync(
+            "ann is in",
+            () => _store.Execute("SELECT state FROM ac_life"),
+            state => state is "In"
+        );
         await Start($"{Sqlite}, downing.silent-after = 4s").System.WhenTerminated.WaitAsync(TestCluster.Patience);
         await AloneAsync(ann);
     }
@@ -57,8 +67,14 @@ public sealed class StoreDowningTests : IAsyncLifetime
     [Theory]
     [InlineData(3)]
     [InlineData(20)]
-    public void Others_wait_for_as_long_as_a_node_takes_to_miss_its_links(int seconds) => Assert.Equal(
-        TimeSpan.FromSeconds(seconds), Make(Sqlite, akka: $"cluster.failure-detector.acceptable-heartbeat-pause = {seconds}s").DowningProvider.DownRemovalMargin);
+    public void Others_wait_for_as_long_as_a_node_takes_to_miss_its_links(int seconds) =>
+        Assert.Equal(
+            TimeSpan.FromSeconds(seconds),
+            Make(
+                Sqlite,
+                akka: $"cluster.failure-detector.acceptable-heartbeat-pause = {seconds}s"
+            ).DowningProvider.DownRemovalMargin
+        );
 
     [Fact]
     public async Task A_referee_that_is_no_member_is_told()
@@ -67,15 +83,32 @@ public sealed class StoreDowningTests : IAsyncLifetime
         var log = new TestProbe(ann.System, new XunitAssertions());
         ann.System.EventStream.Subscribe(log, typeof(Akka.Event.Warning));
         ann.Join(ann.SelfAddress);
-        await log.FishForMessageAsync(line => $"{line}".Contains("actorcluster.downing.referee is 'dora', which is not a member", StringComparison.Ordinal), TestCluster.Patience);
+        await log.FishForMessageAsync(
+            line =>
+                $"{line}".Contains(
+                    "actorcluster.downing.referee is 'dora', which is not a member",
+                    StringComparison.Ordinal
+                ),
+            TestCluster.Patience
+        );
     }
 
     [Fact]
     public void Faults_name_keys_as_Akka_spells_them()
     {
-        var refused = Assert.Throws<ConfigurationException>(() => StandaloneOptions.Of("actorcluster.downing { strategy = static-quorum, strict = on, stable-after = 1s, witnesses = [store] }"));
+        var refused = Assert.Throws<ConfigurationException>(() =>
+            StandaloneOptions.Of(
+                "actorcluster.downing { strategy = static-quorum, strict = on, stable-after = 1s, witnesses = [store] }"
+            )
+        );
         Assert.Equal(
-            ["actorcluster.store is empty", "actorcluster.downing.quorum-size is 0", "actorcluster.downing.stable-after is 00:00:01"], refused.Message.Split('\n').Select(line => line.Split(';')[0]));
+            [
+                "actorcluster.store is empty",
+                "actorcluster.downing.quorum-size is 0",
+                "actorcluster.downing.stable-after is 00:00:01",
+            ],
+            refused.Message.Split('\n').Select(line => line.Split(';')[0])
+        );
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -87,7 +120,11 @@ public sealed class StoreDowningTests : IAsyncLifetime
     }
 
     private static Task<string> AloneAsync(Cluster node) =>
-        TestCluster.UntilAsync("it is up, and alone", () => node.IsTerminated ? "it has ended" : string.Join(' ', node.State.Members.Select(m => m.Status)), members => members == "Up");
+        TestCluster.UntilAsync(
+            "it is up, and alone",
+            () => node.IsTerminated ? "it has ended" : string.Join(' ', node.State.Members.Select(m => m.Status)),
+            members => members == "Up"
+        );
 
     private async Task<(Cluster, Cluster)> PairAsync(string first, string second, Func<object?> countIn)
     {
@@ -107,12 +144,17 @@ public sealed class StoreDowningTests : IAsyncLifetime
 
     private Cluster Make(string settings, string akka = "")
     {
-        var node = Cluster.Get(ActorSystem.Create("plain", $$"""
-            akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0, applied-adapters = [trttl] } }
-            akka.cluster.downing-provider-class = "ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core"
-            akka { {{akka}} }
-            actorcluster { {{settings}} }
-            """));
+        var node = Cluster.Get(
+            ActorSystem.Create(
+                "plain",
+                $$"""
+                akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0, applied-adapters = [trttl] } }
+                akka.cluster.downing-provider-class = "ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core"
+                akka { {{akka}} }
+                actorcluster { {{settings}} }
+                """
+            )
+        );
         _nodes.Add(node);
         return node;
     }

@@ -35,16 +35,28 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     [InlineData(Certified + ";SSL Certificate={files}/client.crt;SSL Key={files}/locked.key;SSL Password=sesame")]
     [InlineData(Certified + ";SSL Certificate={files}/client.pfx;SSL Password=sesame")]
     [InlineData("{tcp};Username=filed;Passfile={files}/pgpass")]
-    [InlineData("{tcp};Username=deputy;Password=only-for-tests;Options=-c role=chat;SSL Mode=Require;Channel Binding=Require")]
+    [InlineData(
+        "{tcp};Username=deputy;Password=only-for-tests;Options=-c role=chat;SSL Mode=Require;Channel Binding=Require"
+    )]
     public async Task Sessions_the_pool_and_a_backup_connect(string way)
     {
         var text = server.Fill(way);
         var store = StoreLocation.Of(new StoreOptions { Postgres = text });
         using var connections = store.Postgres;
 
-        await using (var session = await store.OpenAsync(SessionKind.Prompt)) Assert.Equal(1, await session.CountAsync("SELECT count(*) FROM ac_store"));
-        Assert.Single(await new StoreReader(store).ReadAsync(new StoreStatement("SELECT id FROM ac_store"), row => row.GetString(0)));
-        await ToolTests.JsonAsync("backup", Backups, "--store", text.StartsWith("postgres:", StringComparison.Ordinal) ? text : $"postgres:{text}");
+        await using (var session = await store.OpenAsync(SessionKind.Prompt))
+            Assert.Equal(1, await session.CountAsync("SELECT count(*) FROM ac_store"));
+        Assert.Single(
+            await new StoreReader(store).ReadAsync(new StoreStatement("SELECT id FROM ac_store"), row =>
+                row.GetString(0)
+            )
+        );
+        await ToolTests.JsonAsync(
+            "backup",
+            Backups,
+            "--store",
+            text.StartsWith("postgres:", StringComparison.Ordinal) ? text : $"postgres:{text}"
+        );
     }
 
     [Theory]
@@ -54,7 +66,9 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     {
         using var certificates = new LibpqCertificates();
 
-        var variables = certificates.Write(new(server.Fill($"{{tcp}};SSL Mode={mode};Root Certificate={{files}}/root.crt")));
+        var variables = certificates.Write(
+            new(server.Fill($"{{tcp}};SSL Mode={mode};Root Certificate={{files}}/root.crt"))
+        );
 
         Assert.Contains(("PGSSLROOTCERT", server.Fill("{files}/root.crt")), variables);
     }
@@ -63,7 +77,10 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     public async Task A_node_serves_through_a_socket()
     {
         await using var net = new TestNet(output);
-        var ann = net.Start("ann", server.Fill($"Host={{socket}};Port={{port}};{{login}};Search Path={PostgresServer.NewSchema()}"));
+        var ann = net.Start(
+            "ann",
+            server.Fill($"Host={{socket}};Port={{port}};{{login}};Search Path={PostgresServer.NewSchema()}")
+        );
         await ann.ServesWithAsync();
 
         await ann.Rooms.JoinAsync("raku", "eve");
@@ -88,7 +105,12 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     [Theory]
     [InlineData("postgres://{user}@127.0.0.1:{port}/postgres?sslrootcert=system", "certificate")]
     [InlineData("postgres:Host={files}/absent;{login}", "absent/.s.PGSQL.5432: there is no such socket")]
-    [InlineData("postgres:" + Certified + ";SSL Certificate={files}/client.crt;SSL Key={files}/locked.key;SSL Password=only-for-tests", "cannot be read: ")]
+    [InlineData(
+        "postgres:"
+            + Certified
+            + ";SSL Certificate={files}/client.crt;SSL Key={files}/locked.key;SSL Password=only-for-tests",
+        "cannot be read: "
+    )]
     [InlineData("postgres:{tcp};Username=filed;Passfile={files}/absent", "absent")]
     public async Task A_way_that_fails_gets_one_line_with_the_inner_error_and_no_password(string way, string cause)
     {
@@ -103,12 +125,14 @@ public sealed class ConnectionWayTests(ManyWaysServer server, ITestOutputHelper 
     /// <summary>Runs the tool in a process whose system has the test's authority.</summary>
     private async Task RunTrustingAsync(params string[] arguments)
     {
-        using var tool = Process.Start(new ProcessStartInfo("dotnet", [typeof(StoreOption).Assembly.Location, .. arguments])
-        {
-            Environment = { ["SSL_CERT_FILE"] = server.Fill("{files}/root.crt") },
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
+        using var tool = Process.Start(
+            new ProcessStartInfo("dotnet", [typeof(StoreOption).Assembly.Location, .. arguments])
+            {
+                Environment = { ["SSL_CERT_FILE"] = server.Fill("{files}/root.crt") },
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         var said = await Task.WhenAll(tool.StandardOutput.ReadToEndAsync(), tool.StandardError.ReadToEndAsync());
         await tool.WaitForExitAsync();
         Assert.True(tool.ExitCode == 0, string.Concat(said));

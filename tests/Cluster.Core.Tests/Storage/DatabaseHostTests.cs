@@ -43,7 +43,10 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         TestNode[] nodes = [net.Start("ann", both), net.Start("bob", both)];
         await TestNet.ServeAsync(nodes);
 
-        Assert.Equal(true, server.Execute("SELECT pg_terminate_backend(max(pid)) FROM pg_locks WHERE locktype = 'advisory'"));
+        Assert.Equal(
+            true,
+            server.Execute("SELECT pg_terminate_backend(max(pid)) FROM pg_locks WHERE locktype = 'advisory'")
+        );
 
         Assert.InRange(await SlowestJoinAsync(nodes[0]), TimeSpan.Zero, CallMax);
         Assert.Equal([1, 1], nodes.Select(node => node.Lives));
@@ -68,10 +71,17 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.SayAsync("raku", "eve", "rejected"));
         await TestCluster.UntilAsync(
             "the commit still waits, after the node has given up",
-            () => primary.Execute(
-                "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND now() - query_start > '12 s' AND query LIKE '%ac_journal%'"),
-            waiting => waiting is > 0L, TimeSpan.FromSeconds(20));
-        Assert.Equal(1L, primary.Execute("SELECT count(*) FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'"));
+            () =>
+                primary.Execute(
+                    "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND now() - query_start > '12 s' AND query LIKE '%ac_journal%'"
+                ),
+            waiting => waiting is > 0L,
+            TimeSpan.FromSeconds(20)
+        );
+        Assert.Equal(
+            1L,
+            primary.Execute("SELECT count(*) FROM actorcluster.ac_journal WHERE persistence_id = 'room/raku'")
+        );
         primary.Stop();
         standby.Start();
         standby.Promote();
@@ -94,8 +104,11 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         ann.Node.Membership!.StoreLostCommits += () => wentBack.TrySetResult();
         var session = first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'");
         first.Execute($"SELECT pg_terminate_backend({session})");
-        await TestCluster.UntilAsync("ann has a new session", () =>
-            first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'"), now => now is int && !now.Equals(session));
+        await TestCluster.UntilAsync(
+            "ann has a new session",
+            () => first.Execute("SELECT max(pid) FROM pg_locks WHERE locktype = 'advisory'"),
+            now => now is int && !now.Equals(session)
+        );
 
         first.Stop();
         first.StartAsStandby();
@@ -117,18 +130,33 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
 
         for (var round = 0; round < 3; round++)
         {
-            Assert.True(await ann.Get<IRoomFiles>().BeginAsync(new RoomFile($"{Guid.NewGuid():N}", "plan.txt", "text/plain", 3), "raku", "eve"));
+            Assert.True(
+                await ann.Get<IRoomFiles>()
+                    .BeginAsync(new RoomFile($"{Guid.NewGuid():N}", "plan.txt", "text/plain", 3), "raku", "eve")
+            );
             await ann.Rooms.SayAsync("raku", "eve", "hello");
             await TestCluster.UntilAsync(
                 "the writers were idle for longer than the server allows",
-                () => server.Execute("""
-                    SELECT count(*) FROM pg_stat_activity
-                    WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'
-                    """),
-                found => found is 0L);
+                () =>
+                    server.Execute(
+                        """
+                        SELECT count(*) FROM pg_stat_activity
+                        WHERE query LIKE '%ac_file%' AND pid <> pg_backend_pid() AND now() - state_change < '1 s'
+                        """
+                    ),
+                found => found is 0L
+            );
         }
 
-        var backup = (string)(await ToolTests.JsonAsync("backup", $"{net.Folder}/backups", "--store", $"postgres:{server.ConnectionString}"))["backup"]!;
+        var backup = (string)
+            (
+                await ToolTests.JsonAsync(
+                    "backup",
+                    $"{net.Folder}/backups",
+                    "--store",
+                    $"postgres:{server.ConnectionString}"
+                )
+            )["backup"]!;
         await ToolTests.JsonAsync("restore", backup, "--store", $"postgres:{server.ConnectionString};Database=second");
     }
 
@@ -140,9 +168,14 @@ public sealed class DatabaseHostTests(ITestOutputHelper output)
         for (var watched = Stopwatch.StartNew(); watched.Elapsed < Watched; await next.WaitForNextTickAsync())
         {
             var call = Stopwatch.StartNew();
-            await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => $"{Guid.NewGuid()}")
-                .Select(room => TestNet.AnswerAsync(() => node.Rooms.JoinAsync(room, "eve"))));
-            if (call.Elapsed > slowest) slowest = call.Elapsed;
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, 5)
+                    .Select(_ => $"{Guid.NewGuid()}")
+                    .Select(room => TestNet.AnswerAsync(() => node.Rooms.JoinAsync(room, "eve")))
+            );
+            if (call.Elapsed > slowest)
+                slowest = call.Elapsed;
         }
 
         output.WriteLine($"slowest call: {slowest.TotalMilliseconds:0} ms");

@@ -25,10 +25,15 @@ internal sealed class FilledJournal(TestStore store) : IDisposable
             items.Add(stored.ToItem(items.Count + 1));
             var (serializer, manifest, bytes) = RoomWire.Stored(stored);
             entries.Add(new JournalEntry(items.Count, serializer, manifest, bytes));
-            if (happened is CreatedEvent or JoinedEvent) beside.Add(_rows.Member(RoomJournal.IdOf(room), new MemberChange(happened.User, items.Count)));
-            if (happened is not ChangedEvent changed) continue;
+            if (happened is CreatedEvent or JoinedEvent)
+                beside.Add(_rows.Member(RoomJournal.IdOf(room), new MemberChange(happened.User, items.Count)));
+            if (happened is not ChangedEvent changed)
+                continue;
             var message = items[(int)changed.Of - 1];
-            items[(int)changed.Of - 1] = message = message with { Event = changed.Apply((SaidEvent)message.Event, items.Count) };
+            items[(int)changed.Of - 1] = message = message with
+            {
+                Event = changed.Apply((SaidEvent)message.Event, items.Count),
+            };
             beside.Add(_rows.Rewrite(room, changed.Of, new StoredEvent(message.Event, message.AtUnixMs, default, 1)));
         }
 

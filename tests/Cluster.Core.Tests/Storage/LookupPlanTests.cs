@@ -29,7 +29,8 @@ public sealed class LookupPlanTests : IDisposable
         using var journal = new RoomJournal(_store.Address);
         await filled.AddAsync("lobby", new JoinedEvent("ann"), new SaidEvent("bob", "Hello @ann"));
         _store.Execute("ANALYZE");
-        for (var i = 0; i < 10; i++) await ListAsync(journal);
+        for (var i = 0; i < 10; i++)
+            await ListAsync(journal);
         _store.Execute(
             $"""
             INSERT INTO ac_journal(persistence_id, sequence_number, deleted, created, message)
@@ -38,7 +39,8 @@ public sealed class LookupPlanTests : IDisposable
             INSERT INTO ac_room_title SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_room_data SELECT 'room/' || n, '', '' FROM generate_series(1, {Rooms}) n;
             INSERT INTO ac_display_name SELECT 'user' || n, '' FROM generate_series(1, {Rooms}) n
-            """);
+            """
+        );
         _store.Address.Postgres.Lookups.PlansKeptFor = TimeSpan.Zero;
         var before = await BlocksReadAsync();
 
@@ -50,18 +52,27 @@ public sealed class LookupPlanTests : IDisposable
     [Fact]
     public async Task A_lookup_leaves_its_plan_on_the_connection_and_no_setting()
     {
-        var lookup = new StoreStatement("SELECT current_setting(@name)", ("name", "enable_bitmapscan")) { IsLookup = true };
+        var lookup = new StoreStatement("SELECT current_setting(@name)", ("name", "enable_bitmapscan"))
+        {
+            IsLookup = true,
+        };
 
         Assert.Equal(["off"], await _reader.ReadAsync(lookup, row => row.GetString(0)));
         Assert.Equal(["on"], await _reader.ReadAsync(lookup with { IsLookup = false }, row => row.GetString(0)));
-        Assert.Equal(1, await NumberAsync("SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE '%current_setting%'"));
+        Assert.Equal(
+            1,
+            await NumberAsync("SELECT count(*) FROM pg_prepared_statements WHERE statement LIKE '%current_setting%'")
+        );
     }
 
     private static async Task ListAsync(RoomJournal journal)
     {
         var listed = Assert.Single(await journal.Lists.OfAsync("ann"));
         var rooms = await journal.Unread.WithCountsAsync("ann", [listed with { Unread = 1 }]);
-        Assert.Equal((1, 1), (await journal.Mentions.WithCountsAsync("ann", rooms)).Select(room => (room.Unread, room.Mentions)).Single());
+        Assert.Equal(
+            (1, 1),
+            (await journal.Mentions.WithCountsAsync("ann", rooms)).Select(room => (room.Unread, room.Mentions)).Single()
+        );
         Assert.Equal(2, (await journal.ReadAsync("lobby", 0, 50)).Count);
         Assert.Single(await journal.Catalog.FindAsync("lobby"));
     }
@@ -71,8 +82,10 @@ public sealed class LookupPlanTests : IDisposable
     {
         await NumberAsync("SELECT CAST(1 AS BIGINT) FROM pg_stat_force_next_flush()");
         return await NumberAsync(
-            "SELECT CAST(sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read) AS BIGINT) FROM pg_statio_user_tables");
+            "SELECT CAST(sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read) AS BIGINT) FROM pg_statio_user_tables"
+        );
     }
 
-    private async Task<long> NumberAsync(string sql) => (await _reader.ReadAsync(new StoreStatement(sql), row => row.GetInt64(0)))[0];
+    private async Task<long> NumberAsync(string sql) =>
+        (await _reader.ReadAsync(new StoreStatement(sql), row => row.GetInt64(0)))[0];
 }

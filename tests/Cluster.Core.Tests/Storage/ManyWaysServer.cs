@@ -10,8 +10,7 @@ namespace ActorCluster.Tests.Storage;
 /// <summary>A PostgreSQL with a cluster's tables that listens on sockets, IPv4 and IPv6, with TLS. The files of its clients are in its folder.</summary>
 public sealed class ManyWaysServer : IAsyncLifetime
 {
-    private const string Roles =
-        """
+    private const string Roles = """
         CREATE ROLE certified LOGIN SUPERUSER;
         CREATE ROLE filed LOGIN SUPERUSER PASSWORD 'with:colon';
         CREATE ROLE deputy LOGIN NOINHERIT PASSWORD 'only-for-tests' IN ROLE chat
@@ -25,11 +24,17 @@ public sealed class ManyWaysServer : IAsyncLifetime
     private string Abstract => $"@{Path.GetFileName(Postgres.Folder)}";
 
     /// <summary>Fills in the placeholders of a connection string.</summary>
-    public string Fill(string text) => new System.Text.StringBuilder(text)
-        .Replace("{socket}", Sockets).Replace("{encoded}", Uri.EscapeDataString(Sockets)).Replace("{abstract}", Abstract)
-        .Replace("{port}", $"{Postgres.Port}").Replace("{files}", Postgres.Folder)
-        .Replace("{login}", "Username=chat;Password=only-for-tests;Database=postgres").Replace("{user}", "chat:only-for-tests")
-        .Replace("{tcp}", $"Host=127.0.0.1;Port={Postgres.Port};Database=postgres").ToString();
+    public string Fill(string text) =>
+        new System.Text.StringBuilder(text)
+            .Replace("{socket}", Sockets)
+            .Replace("{encoded}", Uri.EscapeDataString(Sockets))
+            .Replace("{abstract}", Abstract)
+            .Replace("{port}", $"{Postgres.Port}")
+            .Replace("{files}", Postgres.Folder)
+            .Replace("{login}", "Username=chat;Password=only-for-tests;Database=postgres")
+            .Replace("{user}", "chat:only-for-tests")
+            .Replace("{tcp}", $"Host=127.0.0.1;Port={Postgres.Port};Database=postgres")
+            .ToString();
 
     public async Task InitializeAsync()
     {
@@ -39,20 +44,34 @@ public sealed class ManyWaysServer : IAsyncLifetime
         Postgres.WriteFile("server.crt", server.ExportCertificatePem());
         Postgres.WriteFile("server.key", server.GetRSAPrivateKey()!.ExportPkcs8PrivateKeyPem());
         Postgres.WriteFile("root.crt", authority.ExportCertificatePem());
-        Postgres.WriteFile("pg_hba.conf", "hostssl all certified all cert\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n");
+        Postgres.WriteFile(
+            "pg_hba.conf",
+            "hostssl all certified all cert\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n"
+        );
 
         // Readable by all, as the secrets of containers are.
         var encryption = new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1);
         await File.WriteAllTextAsync(Fill("{files}/root.crt"), authority.ExportCertificatePem());
         await File.WriteAllTextAsync(Fill("{files}/client.crt"), client.ExportCertificatePem());
         await File.WriteAllTextAsync(Fill("{files}/client.key"), client.GetRSAPrivateKey()!.ExportPkcs8PrivateKeyPem());
-        await File.WriteAllTextAsync(Fill("{files}/locked.key"), client.GetRSAPrivateKey()!.ExportEncryptedPkcs8PrivateKeyPem("sesame", encryption));
+        await File.WriteAllTextAsync(
+            Fill("{files}/locked.key"),
+            client.GetRSAPrivateKey()!.ExportEncryptedPkcs8PrivateKeyPem("sesame", encryption)
+        );
         await File.WriteAllBytesAsync(Fill("{files}/client.pfx"), client.Export(X509ContentType.Pfx, "sesame"));
-        await File.WriteAllTextAsync(Fill("{files}/pgpass"), Fill("# a comment\nelsewhere:*:*:*:wrong\n*:{port}:*:filed:with\\:colon\n"));
+        await File.WriteAllTextAsync(
+            Fill("{files}/pgpass"),
+            Fill("# a comment\nelsewhere:*:*:*:wrong\n*:{port}:*:filed:with\\:colon\n")
+        );
 
         Postgres.Execute(Roles);
         Postgres.Execute($"COPY (SELECT) TO PROGRAM 'mkdir {Sockets}; cat'"); // As the server's user.
-        Postgres.Restart("ssl=on", "ssl_ca_file=root.crt", "listen_addresses=127.0.0.1,::1", $"unix_socket_directories={Sockets},{Abstract}");
+        Postgres.Restart(
+            "ssl=on",
+            "ssl_ca_file=root.crt",
+            "listen_addresses=127.0.0.1,::1",
+            $"unix_socket_directories={Sockets},{Abstract}"
+        );
         await StorePreparation.RunAsync(Postgres.Store("actorcluster"), ClusterSchema.All, Assert.Fail);
     }
 
@@ -67,12 +86,18 @@ public sealed class ManyWaysServer : IAsyncLifetime
         using var key = RSA.Create(2048);
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(issuer is null, false, 0, critical: true));
-        if (issuer is null) return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        if (issuer is null)
+            return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         var addresses = new SubjectAlternativeNameBuilder();
         addresses.AddIpAddress(IPAddress.Loopback);
         addresses.AddIpAddress(IPAddress.IPv6Loopback);
         request.CertificateExtensions.Add(addresses.Build());
-        using var signed = request.Create(issuer, issuer.NotBefore, issuer.NotAfter, [1, .. RandomNumberGenerator.GetBytes(8)]);
+        using var signed = request.Create(
+            issuer,
+            issuer.NotBefore,
+            issuer.NotAfter,
+            [1, .. RandomNumberGenerator.GetBytes(8)]
+        );
         return signed.CopyWithPrivateKey(key);
     }
 }

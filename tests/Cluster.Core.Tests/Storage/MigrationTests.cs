@@ -17,14 +17,16 @@ public sealed class MigrationTests(ITestOutputHelper output)
         await using var net = new TestNet(output) { With = akka => akka.WithConferences() };
         var ann = net.Start("ann", server.ConnectionString);
         await ann.ServesWithAsync();
-        server.Execute("""
+        server.Execute(
+            """
             CREATE ROLE guest LOGIN PASSWORD 'guest';
             GRANT USAGE ON SCHEMA actorcluster TO guest;
             GRANT ALL ON ALL TABLES IN SCHEMA actorcluster TO guest;
             GRANT ALL ON ALL SEQUENCES IN SCHEMA actorcluster TO guest;
             CREATE FUNCTION refuse() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'DDL'; END $$;
             CREATE EVENT TRIGGER no_ddl ON ddl_command_start EXECUTE FUNCTION refuse()
-            """);
+            """
+        );
         await using var maintenance = await HoldAsync(server, "ANALYZE");
 
         var bob = net.Start("bob", $"{server.ConnectionString};Username=guest;Password=guest");
@@ -39,18 +41,29 @@ public sealed class MigrationTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         await StorePreparation.RunAsync(server.Store("actorcluster"), ClusterSchema.All, Assert.Fail);
-        server.Execute("""
+        server.Execute(
+            """
             CREATE ROLE guest LOGIN PASSWORD 'guest';
             GRANT ALL ON DATABASE postgres TO guest;
             GRANT ALL ON SCHEMA actorcluster TO guest;
             GRANT ALL ON ALL TABLES IN SCHEMA actorcluster TO guest;
             DELETE FROM actorcluster.ac_migration WHERE feature = 'findings' AND number = 2
-            """);
+            """
+        );
 
-        var rejected = await Assert.ThrowsAsync<ClusterStartException>(
-            () => StorePreparation.RunAsync(server.Store("actorcluster", "Username=guest;Password=guest"), ClusterSchema.All, Assert.Fail));
+        var rejected = await Assert.ThrowsAsync<ClusterStartException>(() =>
+            StorePreparation.RunAsync(
+                server.Store("actorcluster", "Username=guest;Password=guest"),
+                ClusterSchema.All,
+                Assert.Fail
+            )
+        );
 
-        Assert.EndsWith("start its first node with the role that owns them.", rejected.Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "start its first node with the role that owns them.",
+            rejected.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -61,8 +74,12 @@ public sealed class MigrationTests(ITestOutputHelper output)
         var ann = net.Start("ann", server.ConnectionString);
         await ann.ServesWithAsync();
         await net.JoinRoomsAsync(ann);
-        var index = server.Execute("SELECT min(indexname) FROM pg_indexes WHERE tablename = 'ac_member' AND indexname NOT LIKE '%pkey'");
-        server.Execute($"DROP INDEX actorcluster.{index}; DELETE FROM actorcluster.ac_migration WHERE feature = 'rooms'");
+        var index = server.Execute(
+            "SELECT min(indexname) FROM pg_indexes WHERE tablename = 'ac_member' AND indexname NOT LIKE '%pkey'"
+        );
+        server.Execute(
+            $"DROP INDEX actorcluster.{index}; DELETE FROM actorcluster.ac_migration WHERE feature = 'rooms'"
+        );
         server.Execute("INSERT INTO actorcluster.ac_migration VALUES('of a later release', 7, 0)");
 
         TestNode bob;
@@ -70,11 +87,17 @@ public sealed class MigrationTests(ITestOutputHelper output)
         {
             bob = net.Start("bob", server.ConnectionString);
             await net.NotedAsync("a migration waits for a table that another session has locked");
-            for (var user = 0; user < 20; user++) await ann.Rooms.JoinAsync("room0", $"user{user}");
+            for (var user = 0; user < 20; user++)
+                await ann.Rooms.JoinAsync("room0", $"user{user}");
         }
 
         await TestNet.ServeAsync(ann, bob);
-        Assert.Equal(1L, server.Execute($"SELECT count(*) FROM actorcluster.ac_migration, pg_indexes WHERE feature = 'rooms' AND number = 1 AND indexname = '{index}'"));
+        Assert.Equal(
+            1L,
+            server.Execute(
+                $"SELECT count(*) FROM actorcluster.ac_migration, pg_indexes WHERE feature = 'rooms' AND number = 1 AND indexname = '{index}'"
+            )
+        );
         Assert.Equal("1", $"{server.Execute("SELECT schema_version FROM actorcluster.ac_cluster")}"); // Nodes of 54aa57a refuse a higher one.
     }
 

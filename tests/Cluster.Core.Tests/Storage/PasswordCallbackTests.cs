@@ -14,7 +14,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Storage;
 
 [Trait(Needs.Name, Needs.Postgres)]
-public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelper output) : IClassFixture<PostgresServer>
+public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelper output)
+    : IClassFixture<PostgresServer>
 {
     private readonly string _name = PostgresServer.NewSchema();
     private volatile string? _token;
@@ -24,11 +25,16 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
     {
         server.Execute($"CREATE ROLE {_name} LOGIN SUPERUSER PASSWORD 'T0ken-1'");
         await using var net = new TestNet(output) { With = akka => akka.WithStorePassword(TokenAsync) };
-        var ann = net.Start("ann", $"Host={server.Folder}/absent,{server.Host};Username={_name};Database=postgres;Search Path={_name}");
+        var ann = net.Start(
+            "ann",
+            $"Host={server.Folder}/absent,{server.Host};Username={_name};Database=postgres;Search Path={_name}"
+        );
         await net.NotedAsync("The callback of WithStorePassword failed: The token service is down");
         var shown = await TestCluster.UntilAsync(
-            "the health check names the callback", () => ann.Get<IGatewayNode>().Readiness.Reason,
-            reason => reason.Contains("WithStorePassword", StringComparison.Ordinal));
+            "the health check names the callback",
+            () => ann.Get<IGatewayNode>().Readiness.Reason,
+            reason => reason.Contains("WithStorePassword", StringComparison.Ordinal)
+        );
         Assert.DoesNotContain("token service", shown, StringComparison.Ordinal);
         _token = "T0ken-1";
         await ann.ServesWithAsync();
@@ -41,7 +47,10 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
         Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
-        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(DateTimeOffset.UtcNow, default);
+        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(
+            DateTimeOffset.UtcNow,
+            default
+        );
         Assert.DoesNotContain(net.Notes, note => note.Contains("T0ken", StringComparison.Ordinal));
     }
 
@@ -69,11 +78,17 @@ public sealed class PasswordCallbackTests(PostgresServer server, ITestOutputHelp
             await Task.Delay(TimeSpan.FromSeconds(SessionKind.LeaseLock.ConnectSeconds + 0.2), cancel);
             return "T0ken-1";
         });
-        var settings = BootstrapSetup.Create().WithConfig($"actorcluster.store.postgres = \"{server.ConnectionString};Username={_name}\"");
+        var settings = BootstrapSetup
+            .Create()
+            .WithConfig($"actorcluster.store.postgres = \"{server.ConnectionString};Username={_name}\"");
         using var system = ActorSystem.Create("plain", ActorSystemSetup.Create([settings, .. akka.Setups]));
         var store = StandaloneOptions.StoreOf(system);
 
-        await using var session = await TestCluster.UntilAsync<StoreSession>("a session opens", () => store.OpenAsync(SessionKind.LeaseLock), _ => true);
+        await using var session = await TestCluster.UntilAsync<StoreSession>(
+            "a session opens",
+            () => store.OpenAsync(SessionKind.LeaseLock),
+            _ => true
+        );
 
         Assert.Equal(_name, await session.AskAsync("SELECT current_user"));
     }

@@ -36,7 +36,10 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("raku", "eve", "hello", once));
         Assert.Equal("hello", (await TestNet.AnswerAsync(() => ann.Rooms.HistoryAsync("raku")))[^1].Text);
-        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(DateTimeOffset.UtcNow, default);
+        await new NewBackup(ann.Node.Store, new BackupShelf(Path.Combine(net.Folder, "backups"))).MakeAsync(
+            DateTimeOffset.UtcNow,
+            default
+        );
         Assert.Equal(1, ann.Lives);
         Assert.DoesNotContain(net.Notes, note => note.Contains("S3cr3t", StringComparison.Ordinal));
     }
@@ -44,7 +47,9 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
     [Fact]
     public async Task Another_user_in_the_file_is_taken_but_not_the_credentials_of_another_database()
     {
-        server.Execute($"CREATE ROLE {_name}_a LOGIN PASSWORD 'S3cr3t-1'; CREATE ROLE {_name}_b LOGIN PASSWORD 'S3cr3t-2'");
+        server.Execute(
+            $"CREATE ROLE {_name}_a LOGIN PASSWORD 'S3cr3t-1'; CREATE ROLE {_name}_b LOGIN PASSWORD 'S3cr3t-2'"
+        );
         Write($"{_name}_a", "S3cr3t-1");
         var options = new RuntimeOptions();
         Bind(options);
@@ -62,7 +67,10 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
         {
             const string User = "SELECT CAST(current_user AS text)";
             await using var session = await store.OpenAsync(SessionKind.Prompt);
-            return (await session.AskAsync(User), (await new StoreReader(store).ReadAsync(new StoreStatement(User), row => row.GetString(0)))[0]);
+            return (
+                await session.AskAsync(User),
+                (await new StoreReader(store).ReadAsync(new StoreStatement(User), row => row.GetString(0)))[0]
+            );
         }
     }
 
@@ -71,22 +79,33 @@ public sealed class PasswordFileTests(PostgresServer server, ITestOutputHelper o
     {
         await Process.Start("mkfifo", [SecretFile]).WaitForExitAsync();
         var options = new RuntimeOptions();
-        await Task.WhenAll(Task.Run(() => Bind(options)), Task.Run(() =>
-        {
-            using var pipe = new StreamWriter(new FileStream(SecretFile, FileMode.Open, FileAccess.Write, FileShare.ReadWrite));
-            pipe.Write(server.ConnectionString);
-        }));
+        await Task.WhenAll(
+            Task.Run(() => Bind(options)),
+            Task.Run(() =>
+            {
+                using var pipe = new StreamWriter(
+                    new FileStream(SecretFile, FileMode.Open, FileAccess.Write, FileShare.ReadWrite)
+                );
+                pipe.Write(server.ConnectionString);
+            })
+        );
         var store = StoreLocation.Of(options.Store);
 
-        await using var session = await Task.Run(() => store.OpenAsync(SessionKind.Prompt)).WaitAsync(TimeSpan.FromSeconds(20));
+        await using var session = await Task.Run(() => store.OpenAsync(SessionKind.Prompt))
+            .WaitAsync(TimeSpan.FromSeconds(20));
 
         Assert.Equal("chat", await session.AskAsync("SELECT CAST(current_user AS text)"));
     }
 
-    private void Bind(object options) => Assert.Empty(ClusterOptionsBinder.Bind(options, [new("Cluster:Store:PostgresFile", SecretFile)]));
+    private void Bind(object options) =>
+        Assert.Empty(ClusterOptionsBinder.Bind(options, [new("Cluster:Store:PostgresFile", SecretFile)]));
 
     private void Write(string user, string password, string more = "") =>
-        File.WriteAllText(SecretFile, $"{server.ConnectionString};Search Path={_name};Username={user};Password={password}{more}\n");
+        File.WriteAllText(
+            SecretFile,
+            $"{server.ConnectionString};Search Path={_name};Username={user};Password={password}{more}\n"
+        );
 
-    private void EndSessions() => server.Execute($"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = '{_name}'");
+    private void EndSessions() =>
+        server.Execute($"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = '{_name}'");
 }

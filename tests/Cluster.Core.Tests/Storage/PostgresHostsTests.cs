@@ -15,9 +15,12 @@ public sealed class PostgresHostsTests
         var probes = 0;
         var hosts = new PostgresHosts("Host=silent,standby", async host =>
         {
-            if (host == "silent") return await silent.Task;
+            if (host == "silent")
+                return await silent.Task;
             var isStandby = Interlocked.Increment(ref probes) == 1;
-            var connection = new NpgsqlConnection($"{server.ConnectionString};Options=-c default_transaction_read_only={isStandby}");
+            var connection = new NpgsqlConnection(
+                $"{server.ConnectionString};Options=-c default_transaction_read_only={isStandby}"
+            );
             await connection.OpenAsync();
             return connection;
         });

@@ -32,12 +32,18 @@ public sealed class SqliteFileTests : IDisposable
 
     /// <summary>A call that is added here must have fixed arguments only, and must exist on macOS or be avoided there.</summary>
     [Fact]
-    public void No_native_call_has_a_variadic_argument() => Assert.Equal(
-        ["flock(file, operation)", "open(path, flags)", "open(path, flags)"],
-        new[] { typeof(StoreAddress), typeof(SqliteWriter) }.SelectMany(type => type.Assembly.GetTypes())
-            .SelectMany(type => type.GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
-            .Where(method => method.Attributes.HasFlag(MethodAttributes.PinvokeImpl))
-            .Select(method => $"{method.Name}({string.Join(", ", method.GetParameters().Select(parameter => parameter.Name))})").Order());
+    public void No_native_call_has_a_variadic_argument() =>
+        Assert.Equal(
+            ["flock(file, operation)", "open(path, flags)", "open(path, flags)"],
+            new[] { typeof(StoreAddress), typeof(SqliteWriter) }
+                .SelectMany(type => type.Assembly.GetTypes())
+                .SelectMany(type => type.GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
+                .Where(method => method.Attributes.HasFlag(MethodAttributes.PinvokeImpl))
+                .Select(method =>
+                    $"{method.Name}({string.Join(", ", method.GetParameters().Select(parameter => parameter.Name))})"
+                )
+                .Order()
+        );
 
     [Fact]
     public async Task A_turnstile_can_be_opened_while_it_is_held_and_then_waits()
@@ -46,10 +52,17 @@ public sealed class SqliteFileTests : IDisposable
         first.Enter();
         using var second = new WriteTurnstile(_store.Turnstile);
 
-        var entered = Task.Factory.StartNew(second.Enter, default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        var entered = Task.Factory.StartNew(
+            second.Enter,
+            default,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
 
         // On Unix this is the same flock that every released version takes.
-        Assert.Throws<IOException>(() => File.Open(_store.Turnstile, FileMode.Open, FileAccess.ReadWrite, FileShare.None));
+        Assert.Throws<IOException>(() =>
+            File.Open(_store.Turnstile, FileMode.Open, FileAccess.ReadWrite, FileShare.None)
+        );
         Assert.False(entered.IsCompleted);
         first.Leave();
         await entered.WaitAsync(TestCluster.Patience);

@@ -24,7 +24,8 @@ internal sealed class StoreCable : IDisposable
     public void Pull()
     {
         _isPulled = true;
-        foreach (var end in _ends.Keys) end.Close();
+        foreach (var end in _ends.Keys)
+            end.Close();
     }
 
     public void Plug() => _isPulled = false;
@@ -39,7 +40,8 @@ internal sealed class StoreCable : IDisposable
     {
         try
         {
-            while (true) _ = JoinAsync(await _listener.AcceptTcpClientAsync());
+            while (true)
+                _ = JoinAsync(await _listener.AcceptTcpClientAsync());
         }
         catch (Exception over) when (over is SocketException or ObjectDisposedException) { }
     }
@@ -50,12 +52,17 @@ internal sealed class StoreCable : IDisposable
         try
         {
             (_ends[node], _ends[server]) = (true, true);
-            if (_isPulled) return;
+            if (_isPulled)
+                return;
             await server.ConnectAsync(IPAddress.Loopback, _server);
             (node.NoDelay, server.NoDelay) = (true, true);
-            await Task.WhenAny(node.GetStream().CopyToAsync(server.GetStream()), server.GetStream().CopyToAsync(node.GetStream()));
+            await Task.WhenAny(
+                node.GetStream().CopyToAsync(server.GetStream()),
+                server.GetStream().CopyToAsync(node.GetStream())
+            );
         }
-        catch (Exception over) when (over is SocketException or ObjectDisposedException or IOException or InvalidOperationException) { }
+        catch (Exception over)
+            when (over is SocketException or ObjectDisposedException or IOException or InvalidOperationException) { }
         finally
         {
             node.Close();

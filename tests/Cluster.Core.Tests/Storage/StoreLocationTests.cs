@@ -27,14 +27,31 @@ public sealed class StoreLocationTests
 
     [Fact]
     public void Of_several_servers_the_one_that_takes_writes_is_meant() =>
-        Assert.Contains("Target Session Attributes=read-write", StoreLocation.Of(new StoreOptions { Postgres = "Host=db1,db2;Username=chat" }).ConnectionString, StringComparison.Ordinal);
+        Assert.Contains(
+            "Target Session Attributes=read-write",
+            StoreLocation.Of(new StoreOptions { Postgres = "Host=db1,db2;Username=chat" }).ConnectionString,
+            StringComparison.Ordinal
+        );
 
     [Theory]
-    [InlineData("Username=chat", "the connection string cannot be read: it names no Host. Give Host=...;Username=...;Password=...;Database=... or postgres:")]
-    [InlineData(Server + ";Search Path=Chat Rooms", "Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first.")]
-    [InlineData(Server + ";Colour=red", "the connection string cannot be read: it has an unknown keyword, or a value with ';' that is not in quotes. Give")]
+    [InlineData(
+        "Username=chat",
+        "the connection string cannot be read: it names no Host. Give Host=...;Username=...;Password=...;Database=... or postgres:"
+    )]
+    [InlineData(
+        Server + ";Search Path=Chat Rooms",
+        "Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
+    )]
+    [InlineData(
+        Server + ";Colour=red",
+        "the connection string cannot be read: it has an unknown keyword, or a value with ';' that is not in quotes. Give"
+    )]
     public void A_connection_string_that_cannot_be_is_told_with_its_fix(string text, string fault) =>
-        Assert.StartsWith($"Cluster:Store:Postgres: {fault}", StoreLocation.Fault(new StoreOptions { Postgres = text }), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Cluster:Store:Postgres: {fault}",
+            StoreLocation.Fault(new StoreOptions { Postgres = text }),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("postgres://chat:S3cr3t%2FPw@db:5433/rooms?sslmode=disable")]
@@ -43,18 +60,30 @@ public sealed class StoreLocationTests
     [InlineData("host = db  port=5433 user=chat password='S3cr3t/Pw' dbname=rooms sslmode=disable")]
     public void Both_forms_of_libpq_are_read(string text)
     {
-        var read = new NpgsqlConnectionStringBuilder(StoreLocation.Of(new StoreOptions { Postgres = text }).ConnectionString);
-        Assert.Equal(("chat", "S3cr3t/Pw", "rooms", SslMode.Disable), (read.Username, read.Password, read.Database, read.SslMode));
-        Assert.Equal("db:5433", read.Host!.Contains(':', StringComparison.Ordinal) ? read.Host : $"{read.Host}:{read.Port}");
+        var read = new NpgsqlConnectionStringBuilder(
+            StoreLocation.Of(new StoreOptions { Postgres = text }).ConnectionString
+        );
+        Assert.Equal(
+            ("chat", "S3cr3t/Pw", "rooms", SslMode.Disable),
+            (read.Username, read.Password, read.Database, read.SslMode)
+        );
+        Assert.Equal(
+            "db:5433",
+            read.Host!.Contains(':', StringComparison.Ordinal) ? read.Host : $"{read.Host}:{read.Port}"
+        );
     }
 
     [Fact]
     public void A_connection_string_of_SQLite_names_its_file_and_one_of_PostgreSQL_names_none()
     {
-        Assert.Equal($"SQLite {Path.GetFullPath("chat.db")}", StoreLocation.Describe(StoreLocation.Of(new StoreOptions { Sqlite = "Data Source=chat.db" })));
+        Assert.Equal(
+            $"SQLite {Path.GetFullPath("chat.db")}",
+            StoreLocation.Describe(StoreLocation.Of(new StoreOptions { Sqlite = "Data Source=chat.db" }))
+        );
         Assert.Equal(
             "Cluster:Store:Sqlite is a connection string of PostgreSQL. Give it to Cluster:Store:Postgres.",
-            StoreLocation.Fault(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" }));
+            StoreLocation.Fault(new StoreOptions { Sqlite = "postgres://chat:S3cr3tPw@db/chat" })
+        );
     }
 
     [Theory]
@@ -68,13 +97,25 @@ public sealed class StoreLocationTests
         for (var round = 0; round < 3_000; round++)
         {
             var at = random.Next(right.Length);
-            var options =
-                new StoreOptions { Postgres = right.Remove(at, random.Next(2)).Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}") };
+            var options = new StoreOptions
+            {
+                Postgres = right
+                    .Remove(at, random.Next(2))
+                    .Insert(at, random.Next(3) == 0 ? "" : $"{Slips[random.Next(Slips.Length)]}"),
+            };
             var shown = StoreLocation.Fault(options) ?? StoreLocation.Describe(StoreLocation.Of(options));
-            Assert.False(shown.Contains("S3cr3tPw", StringComparison.OrdinalIgnoreCase), $"{options.Postgres} gives: {shown}");
+            Assert.False(
+                shown.Contains("S3cr3tPw", StringComparison.OrdinalIgnoreCase),
+                $"{options.Postgres} gives: {shown}"
+            );
         }
     }
 
     [Fact]
-    public void No_fault_tells_the_password() => Assert.DoesNotContain("geheim", StoreLocation.Fault(new StoreOptions { Postgres = Server + ";Port=many" }), StringComparison.Ordinal);
+    public void No_fault_tells_the_password() =>
+        Assert.DoesNotContain(
+            "geheim",
+            StoreLocation.Fault(new StoreOptions { Postgres = Server + ";Port=many" }),
+            StringComparison.Ordinal
+        );
 }

@@ -19,8 +19,7 @@ namespace ActorCluster.Tests.Storage;
 [Trait(Needs.Name, Needs.Postgres)]
 public sealed class SwitchoverTests(ITestOutputHelper output)
 {
-    private const string SlowCommits =
-        """
+    private const string SlowCommits = """
         CREATE FUNCTION slow_commit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(0.5); RETURN NULL; END $$;
         CREATE TRIGGER slow_commit AFTER INSERT ON actorcluster.ac_journal FOR EACH ROW WHEN (NEW.persistence_id = 'room/slow')
             EXECUTE FUNCTION slow_commit()
@@ -36,23 +35,39 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             Services = (_, services) => services.AddSingleton(feed),
-            With = akka => ClusterNode.Of(akka.WithFeedHandler<FeedLog.Handler>("audit")).Get<SearchFeature>().Search.Sizes =
-                new IndexSizes { Small = 1, LookEvery = TimeSpan.FromMilliseconds(50), CompareEvery = TimeSpan.FromHours(1) },
+            With = akka =>
+                ClusterNode.Of(akka.WithFeedHandler<FeedLog.Handler>("audit")).Get<SearchFeature>().Search.Sizes =
+                    new IndexSizes
+                    {
+                        Small = 1,
+                        LookEvery = TimeSpan.FromMilliseconds(50),
+                        CompareEvery = TimeSpan.FromHours(1),
+                    },
         };
         var ann = net.Start("ann", $"{first.ConnectionString};Port={name.Port}");
         await ann.ServesWithAsync();
-        foreach (var room in (string[])["slow", "quick"]) await ann.Rooms.JoinAsync(room, "eve");
+        foreach (var room in (string[])["slow", "quick"])
+            await ann.Rooms.JoinAsync(room, "eve");
         var written = first.Execute("SELECT CAST(pg_current_wal_lsn() AS text)");
-        await TestCluster.UntilAsync("the standby has all",
-            () => second.Execute($"SELECT pg_last_wal_replay_lsn() >= '{written}'"), found => found is true);
+        await TestCluster.UntilAsync(
+            "the standby has all",
+            () => second.Execute($"SELECT pg_last_wal_replay_lsn() >= '{written}'"),
+            found => found is true
+        );
 
         first.Stop();
         second.Promote();
         using var demoted = second.Standby();
         name.Target = At(demoted);
         // Fills the pool, if it takes a standby.
-        await ((Task)Task.WhenAll(Enumerable.Range(0, 16).Select(_ => AskPoolAsync(ann.Node.Store, "SELECT CAST(pg_sleep(0.05) AS text)"))))
-            .ContinueWith(_ => { }, TaskScheduler.Default);
+        await (
+            (Task)
+                Task.WhenAll(
+                    Enumerable
+                        .Range(0, 16)
+                        .Select(_ => AskPoolAsync(ann.Node.Store, "SELECT CAST(pg_sleep(0.05) AS text)"))
+                )
+        ).ContinueWith(_ => { }, TaskScheduler.Default);
         name.Target = At(second);
         var once = Guid.NewGuid();
         await TestNet.AnswerAsync(() => ann.Rooms.SayAsync("quick", "eve", "back", once));
@@ -62,18 +77,25 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         for (var round = 0; round < 3; round++)
         {
             var slow = ann.Rooms.SayAsync("slow", "eve", $"tortoise {round}");
-            await TestCluster.UntilAsync(
-                "the commit is under way",
-                () => slow.IsCompleted || second.Execute("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") is 1L);
+            await TestCluster.UntilAsync("the commit is under way", () =>
+                slow.IsCompleted
+                || second.Execute("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") is 1L
+            );
             await Task.WhenAll(slow, ann.Rooms.SayAsync("quick", "eve", $"hare {round}"));
         }
 
         await ann.Rooms.SayAsync("slow", "eve", "last");
         await feed.HasAsync("last");
-        Assert.Equal(["tortoise 0", "tortoise 1", "tortoise 2"], feed.Where(text => text.StartsWith("tortoise", StringComparison.Ordinal)).Distinct());
+        Assert.Equal(
+            ["tortoise 0", "tortoise 1", "tortoise 2"],
+            feed.Where(text => text.StartsWith("tortoise", StringComparison.Ordinal)).Distinct()
+        );
         var head = (long)second.Execute("SELECT max(ordering) FROM actorcluster.ac_journal")!;
         await TestCluster.UntilAsync<List<Segment>>(
-            "all is indexed", () => new IndexTables(ann.Node.Store).LiveAsync(new StoreReader(ann.Node.Store)), segments => segments[^1].Last >= head);
+            "all is indexed",
+            () => new IndexTables(ann.Node.Store).LiveAsync(new StoreReader(ann.Node.Store)),
+            segments => segments[^1].Last >= head
+        );
         Assert.Equal(3, (await ann.Rooms.SearchAsync("eve", "tortoise")).Count);
     }
 
@@ -139,7 +161,11 @@ public sealed class SwitchoverTests(ITestOutputHelper output)
         await ToolTests.JsonAsync("check", "--store", $"postgres:{standby.ConnectionString}");
 
         static async Task RejectedAsync(Func<Task> call) =>
-            Assert.Contains("it is a standby", (await Assert.ThrowsAnyAsync<DbException>(call)).Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "it is a standby",
+                (await Assert.ThrowsAnyAsync<DbException>(call)).Message,
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]

@@ -42,7 +42,9 @@ internal sealed class TestStore : IDisposable
 
     public DbConnection Open()
     {
-        DbConnection connection = Address.IsPostgres ? new NpgsqlConnection(Address.ConnectionString) : new SqliteConnection(Address.ConnectionString);
+        DbConnection connection = Address.IsPostgres
+            ? new NpgsqlConnection(Address.ConnectionString)
+            : new SqliteConnection(Address.ConnectionString);
         connection.Open();
         return connection;
     }
@@ -58,17 +60,33 @@ internal sealed class TestStore : IDisposable
 
     public void Dispose()
     {
-        if (_folder is null) return;
-        using (var connection = new SqliteConnection(Address.ConnectionString)) SqliteConnection.ClearPool(connection);
+        if (_folder is null)
+            return;
+        using (var connection = new SqliteConnection(Address.ConnectionString))
+            SqliteConnection.ClearPool(connection);
         _folder.Remove();
     }
 
     private void Prepare()
     {
-        foreach (var statement in (string[])[.. JournalSchema.Statements(Address), .. RoomSchema.Statements(Address), .. RoomSchema.ForApplications(Address),
-            .. new MentionTables(Address).Statements,
-            .. RoomSchema.ForConversations(Address), .. FileTables.Statements(Address), .. FileTables.ForStores(Address),
-            .. FileTables.ForHashes(Address), .. FileTables.ForGivenUp(Address), .. PresenceStore.Statements(Address),
-            .. SearchFeature.Tables.Concat(UserDataFeature.Tables).SelectMany(migration => migration.Statements(Address))]) Execute(statement);
+        foreach (
+            var statement in (string[])
+                [
+                    .. JournalSchema.Statements(Address),
+                    .. RoomSchema.Statements(Address),
+                    .. RoomSchema.ForApplications(Address),
+                    .. new MentionTables(Address).Statements,
+                    .. RoomSchema.ForConversations(Address),
+                    .. FileTables.Statements(Address),
+                    .. FileTables.ForStores(Address),
+                    .. FileTables.ForHashes(Address),
+                    .. FileTables.ForGivenUp(Address),
+                    .. PresenceStore.Statements(Address),
+                    .. SearchFeature
+                        .Tables.Concat(UserDataFeature.Tables)
+                        .SelectMany(migration => migration.Statements(Address)),
+                ]
+        )
+            Execute(statement);
     }
 }

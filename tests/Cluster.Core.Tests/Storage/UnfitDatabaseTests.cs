@@ -20,7 +20,11 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
         server.Execute(Latin1);
         await using var net = new TestNet(output);
 
-        Assert.Equal(ExitCodes.Refused, await net.Start("ann", $"{server.ConnectionString};Database=narrow").Ended.WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.Equal(
+            ExitCodes.Refused,
+            await net.Start("ann", $"{server.ConnectionString};Database=narrow")
+                .Ended.WaitAsync(TimeSpan.FromSeconds(30))
+        );
         await net.NotedAsync("has the encoding LATIN1");
     }
 
@@ -43,7 +47,9 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
         Assert.False(refused.IsTransient, refused.Message);
         Assert.Contains("encoding", refused.Message, StringComparison.Ordinal);
         Assert.Equal(1, (await ann.Rooms.JoinAsync("café", "eve")).Seq);
-        Assert.Contains(ann.Status.Findings, finding => !finding.IsFault && finding.Text.Contains("not UTF8", StringComparison.Ordinal));
+        Assert.Contains(ann.Status.Findings, finding =>
+            !finding.IsFault && finding.Text.Contains("not UTF8", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -52,7 +58,8 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
         await using var net = new TestNet(output);
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await ann.Rooms.JoinAsync("raku", "eve");
-        for (var i = 0; i < 60; i++) await ann.Rooms.SayAsync("raku", "eve", $"line {i} {new string('x', 500)}");
+        for (var i = 0; i < 60; i++)
+            await ann.Rooms.SayAsync("raku", "eve", $"line {i} {new string('x', 500)}");
         await ann.StopAsync();
         var file = Path.Combine(net.Folder, "damaged.db");
         new TestStore(ann.Node.Store).Execute($"VACUUM INTO '{file}'");
@@ -68,7 +75,11 @@ public sealed class UnfitDatabaseTests(ITestOutputHelper output)
         await ann.ServesWithAsync();
         var refused = await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.HistoryAsync("raku"));
         Assert.False(refused.IsTransient, refused.Message);
-        await TestCluster.UntilAsync("a finding", () => ann.Status.Findings.Select(finding => finding.Kind), kinds => kinds.Contains("damaged"));
+        await TestCluster.UntilAsync(
+            "a finding",
+            () => ann.Status.Findings.Select(finding => finding.Kind),
+            kinds => kinds.Contains("damaged")
+        );
     }
 
     [Fact]

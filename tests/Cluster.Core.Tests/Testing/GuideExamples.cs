@@ -62,8 +62,12 @@ public sealed class GuideExamples(ITestOutputHelper output)
     [Fact]
     public void The_guide_shows_what_runs()
     {
-        var code = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Testing", "GuideExamples.cs")).Replace("\n    ", "\n", StringComparison.Ordinal);
-        var shown = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "testing.md")).Split("```").Where(block => block.StartsWith("csharp\n[Fact]", StringComparison.Ordinal)).ToList();
+        var code = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Testing", "GuideExamples.cs"))
+            .Replace("\n    ", "\n", StringComparison.Ordinal);
+        var shown = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "testing.md"))
+            .Split("```")
+            .Where(block => block.StartsWith("csharp\n[Fact]", StringComparison.Ordinal))
+            .ToList();
         Assert.Equal(3, shown.Count);
         Assert.All(shown, block => Assert.Contains(block["csharp".Length..], code, StringComparison.Ordinal));
     }
@@ -73,7 +77,9 @@ public sealed class GuideExamples(ITestOutputHelper output)
     {
         await using var cluster = new TestCluster(output)
         {
-            With = akka => akka.AddHocon($"akka.cluster.singleton.use-lease = {StoreLease.ConfigPath}", HoconAddMode.Prepend).WithSingleton<Echo>("echo", Props.Create<Echo>()),
+            With = akka =>
+                akka.AddHocon($"akka.cluster.singleton.use-lease = {StoreLease.ConfigPath}", HoconAddMode.Prepend)
+                    .WithSingleton<Echo>("echo", Props.Create<Echo>()),
         };
         var ann = (await cluster.StartInOrderAsync("ann"))[0];
         await ann.Rooms.JoinAsync("raku", "eve");
@@ -87,14 +93,27 @@ public sealed class GuideExamples(ITestOutputHelper output)
         await probe.ExpectMsgAsync("second", TestCluster.Patience);
 
         ann.CutStore();
-        Assert.True((await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.SayAsync("raku", "eve", "lost"))).IsTransient);
+        Assert.True(
+            (await Assert.ThrowsAsync<ChatRoomException>(() => ann.Rooms.SayAsync("raku", "eve", "lost"))).IsTransient
+        );
         ann.HealStore();
         await ann.ServesWithAsync();
         Assert.Equal(RoomRefusal.None, (await ann.Rooms.SayAsync("raku", "eve", "kept")).Refusal);
     }
 
     [Fact]
-    public async Task Waiting_in_vain_says_what_was_expected_and_found() => Assert.Equal(
-        "Expected within 1 s: three members. Found: [ann, bob]",
-        (await Assert.ThrowsAsync<TimeoutException>(() => TestCluster.UntilAsync("three members", () => new[] { "ann", "bob" }, m => m.Length == 3, TimeSpan.FromSeconds(1)))).Message);
+    public async Task Waiting_in_vain_says_what_was_expected_and_found() =>
+        Assert.Equal(
+            "Expected within 1 s: three members. Found: [ann, bob]",
+            (
+                await Assert.ThrowsAsync<TimeoutException>(() =>
+                    TestCluster.UntilAsync(
+                        "three members",
+                        () => new[] { "ann", "bob" },
+                        m => m.Length == 3,
+                        TimeSpan.FromSeconds(1)
+                    )
+                )
+            ).Message
+        );
 }

@@ -21,7 +21,11 @@ public sealed class EraseCommandTests
     [InlineData("", "create eve; close eve; leave eve; erase; join eve", "Closed")]
     [InlineData(Private, "create bob; invite bob eve; erase; join eve", "NotInvited")]
     [InlineData(Private, "create eve; invite eve bob; join bob; guest eve bob; erase; join eve", "NotInvited")]
-    [InlineData(Private, "create eve; invite eve bob; join bob; guest eve bob; leave eve; complete 6 None; join eve", "NotInvited")]
+    [InlineData(
+        Private,
+        "create eve; invite eve bob; join bob; guest eve bob; leave eve; complete 6 None; join eve",
+        "NotInvited"
+    )]
     [InlineData(Private, "create bob; invite bob eve; complete 1 Invitation; join eve", "joined eve")]
     [InlineData("", "create bob; join eve; complete 1 Membership; say eve", "message eve")]
     [InlineData("", "create bob; join eve; complete 1 None; say eve", "message eve")]
@@ -47,7 +51,12 @@ public sealed class EraseCommandTests
         var last = After(room, commands).Last;
 
         var events = last.Several ?? (last.Stored is { } one ? [one] : []);
-        Assert.Equal(outcome, last.Reply!.Refusal == RoomRefusal.None ? string.Join(", ", events.Select(Describe)) : $"{last.Reply.Refusal}");
+        Assert.Equal(
+            outcome,
+            last.Reply!.Refusal == RoomRefusal.None
+                ? string.Join(", ", events.Select(Describe))
+                : $"{last.Reply.Refusal}"
+        );
     }
 
     [Theory]
@@ -63,7 +72,8 @@ public sealed class EraseCommandTests
         var memory = After(room, $"{commands}; leave kim").Memory;
 
         Assert.Equal(from, RoomAccess.Of(memory.Standing("eve")) is { IsMember: true } access ? access.From : 0);
-        if (room == Direct) Assert.Equal(1, memory.Standing("bob").ReadsFrom);
+        if (room == Direct)
+            Assert.Equal(1, memory.Standing("bob").ReadsFrom);
     }
 
     [Fact]
@@ -87,7 +97,9 @@ public sealed class EraseCommandTests
             var (head, saved) = (memory.Head, RoomWire.Stored(memory.Save(0)));
             memory = New();
             memory.Restore(RoomWire.ReadSnapshot(saved.Manifest, saved.Bytes), head);
-            var sent = RoomWire.Stored(new RoomCall(room, 1, Parse(room, each), new CommandId(new ClientId(7), ++id), IRoomHost.Unordered));
+            var sent = RoomWire.Stored(
+                new RoomCall(room, 1, Parse(room, each), new CommandId(new ClientId(7), ++id), IRoomHost.Unordered)
+            );
             var call = (RoomCall)calls.Read(sent.Manifest, sent.Bytes);
             turn = memory.Take(call.Command, call.Id, call.After, 0);
         }
@@ -97,26 +109,41 @@ public sealed class EraseCommandTests
         RoomMemory New() => new(room == Board ? new Conference() : new ChatRoom(room));
     }
 
-    private static string Describe(StoredEvent stored) => (stored.Event switch
-    {
-        ManagedEvent managed => $"{managed.Act} {managed.Whom}",
-        ConferenceEvent.Did did => $"{did.Act} {did.Whom}",
-        var other => $"{other.Kind} {other.User}",
-    }).ToLowerInvariant();
+    private static string Describe(StoredEvent stored) =>
+        (
+            stored.Event switch
+            {
+                ManagedEvent managed => $"{managed.Act} {managed.Whom}",
+                ConferenceEvent.Did did => $"{did.Act} {did.Whom}",
+                var other => $"{other.Kind} {other.User}",
+            }
+        ).ToLowerInvariant();
 
-    private static RoomCommand Parse(string room, string command) => command.Split(' ') switch
-    {
-        ["erase"] => new EraseCommand("eve"),
-        ["complete", [var upTo], var kept] => new EraseCommand("eve") { UpTo = upTo - '0', Kept = Enum.Parse<Gains>(kept) },
-        ["create", var user] => new CreateCommand(user),
-        ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
-        ["join", var user] => new JoinCommand(user),
-        ["visit", var user] => new JoinCommand(user) { GuestLink = 0 },
-        ["leave", var user] => new LeaveCommand(user),
-        ["say", var user] => new SayCommand(user, "hi"),
-        ["block", var user] => new BlockCommand(user),
-        var words when room == Board =>
-            new ConferenceCommand.Do(words[1], Enum.Parse<ConferenceAct>(words[0], ignoreCase: true), words.ElementAtOrDefault(2) ?? ""),
-        var words => new ManageCommand(words[1], Enum.Parse<RoomAct>(words[0], ignoreCase: true), words.ElementAtOrDefault(2) ?? ""),
-    };
+    private static RoomCommand Parse(string room, string command) =>
+        command.Split(' ') switch
+        {
+            ["erase"] => new EraseCommand("eve"),
+            ["complete", [var upTo], var kept] => new EraseCommand("eve")
+            {
+                UpTo = upTo - '0',
+                Kept = Enum.Parse<Gains>(kept),
+            },
+            ["create", var user] => new CreateCommand(user),
+            ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
+            ["join", var user] => new JoinCommand(user),
+            ["visit", var user] => new JoinCommand(user) { GuestLink = 0 },
+            ["leave", var user] => new LeaveCommand(user),
+            ["say", var user] => new SayCommand(user, "hi"),
+            ["block", var user] => new BlockCommand(user),
+            var words when room == Board => new ConferenceCommand.Do(
+                words[1],
+                Enum.Parse<ConferenceAct>(words[0], ignoreCase: true),
+                words.ElementAtOrDefault(2) ?? ""
+            ),
+            var words => new ManageCommand(
+                words[1],
+                Enum.Parse<RoomAct>(words[0], ignoreCase: true),
+                words.ElementAtOrDefault(2) ?? ""
+            ),
+        };
 }

@@ -11,7 +11,13 @@ public sealed class ExportNameTests
     [InlineData("会", 200, ".pdf", 83, ".pdf")]
     [InlineData("😀", 100, "", 63, "")]
     [InlineData("é", 200, ".会会会会会会会会会会会会会会会会会会会会", 127, "")]
-    public void A_name_has_at_most_255_bytes_and_keeps_its_extension(string letter, int count, string ending, int kept, string keptEnding)
+    public void A_name_has_at_most_255_bytes_and_keeps_its_extension(
+        string letter,
+        int count,
+        string ending,
+        int kept,
+        string keptEnding
+    )
     {
         var file = new RoomFile("id", string.Concat(Enumerable.Repeat(letter, count)) + ending, "", 1);
 

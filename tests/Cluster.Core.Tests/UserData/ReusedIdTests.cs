@@ -52,7 +52,10 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await nodes[0].Get<IUserData>().EraseAsync("eve");
 
         var stored = await rooms.HistoryAsync("lobby");
-        Assert.Equal(stored.Where(entry => entry.Seq > said.Seq), await HeardAsync(rooms, after: said.Seq, last: stored[^1].Seq));
+        Assert.Equal(
+            stored.Where(entry => entry.Seq > said.Seq),
+            await HeardAsync(rooms, after: said.Seq, last: stored[^1].Seq)
+        );
         Assert.Contains(stored, entry => entry is { Act: RoomAct.Topic, User: "", Text: "" });
         Assert.Null((await nodes[1].Get<IPresence>().OfAsync(["eve"])).Single().LastSeen);
         await AssertANewcomerIsToldAsync(nodes[0], nodes[1]);
@@ -65,8 +68,12 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         using var server = new PostgresServer();
         await using var net = new TestNet(output)
         {
-            With = akka => ClusterNode.Of(akka.WithConferences()).State.Capabilities.RemoveWhere(
-                capability => capability == "actorcluster:erased" && ClusterNode.Of(akka).State.Name == "old"),
+            With = akka =>
+                ClusterNode
+                    .Of(akka.WithConferences())
+                    .State.Capabilities.RemoveWhere(capability =>
+                        capability == "actorcluster:erased" && ClusterNode.Of(akka).State.Name == "old"
+                    ),
         };
         var node = net.Start("new", server.ConnectionString);
         await node.ServesWithAsync();
@@ -77,15 +84,21 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         var old = net.Start("old", server.ConnectionString);
         await TestCluster.ServeAsync(node, old);
 
-        await node.Get<IOperator>().ActAsync("ann", "erase", new Asked(new Dictionary<string, string?> { ["user"] = "eve" }));
+        await node.Get<IOperator>()
+            .ActAsync("ann", "erase", new Asked(new Dictionary<string, string?> { ["user"] = "eve" }));
         var erasing = data.EraseAsync("max");
         await TestCluster.UntilAsync(
-            "both erasures wait", () => data.FindErasureAsync("max"), max => max?.Messages == 1 && HasWarning(node));
+            "both erasures wait",
+            () => data.FindErasureAsync("max"),
+            max => max?.Messages == 1 && HasWarning(node)
+        );
         Assert.False(erasing.IsCompleted);
 
         // That is all that 0.2.1 does, and then it says so.
         await using var line = new StoreLine(node.Node.Store);
-        await line.TransactAsync(db => db.RunAsync($"UPDATE {node.Node.Store.Table("ac_erasure")} SET done = 1 WHERE user_name = 'eve'"));
+        await line.TransactAsync(db =>
+            db.RunAsync($"UPDATE {node.Node.Store.Table("ac_erasure")} SET done = 1 WHERE user_name = 'eve'")
+        );
         Assert.False((await data.FindErasureAsync("eve"))!.IsDone);
         await TestNet.AnswerAsync(() => rooms.JoinAsync("lobby", "eve"));
         await TestNet.AnswerAsync(() => rooms.SayAsync(s_withBob, "eve", "a new salary"));
@@ -96,13 +109,18 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
 
         await AssertNoRightsAsync(node);
         Assert.Equal(["lee"], await rooms.BlockedAsync("eve"));
-        Assert.Equal([s_withBob, "lobby"], (await rooms.RoomsOfAsync("eve")).Select(room => room.Room).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            [s_withBob, "lobby"],
+            (await rooms.RoomsOfAsync("eve")).Select(room => room.Room).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(0, (await rooms.RoomsOfAsync("eve")).Sum(room => room.Unread));
         Assert.Equal(["a new salary"], await FoundAsync(rooms, "eve"));
         await TestCluster.UntilAsync("the warning goes", () => !HasWarning(node));
 
         static bool HasWarning(TestNode node) =>
-            node.Status.Findings.Any(finding => finding.Text.Contains("node old runs an older release", StringComparison.Ordinal));
+            node.Status.Findings.Any(finding =>
+                finding.Text.Contains("node old runs an older release", StringComparison.Ordinal)
+            );
     }
 
     [Fact]
@@ -110,7 +128,9 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
     public async Task The_user_whom_the_released_build_has_erased_is_completed()
     {
         await using var net = new TestNet(output) { With = akka => akka.WithConferences() };
-        await using (var released = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "releases", "e811d33", "sqlite.db.gz")))
+        await using (
+            var released = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "releases", "e811d33", "sqlite.db.gz"))
+        )
         await using (var file = File.Create(net.Store))
             await new GZipStream(released, CompressionMode.Decompress).CopyToAsync(file);
         var node = net.Start("node1");
@@ -119,10 +139,17 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
 
         await TestCluster.UntilAsync(
             "zoe's erasure is complete",
-            () => line.ReadAsync(db => db.CountAsync("SELECT count(*) FROM ac_erased WHERE user_name = 'zoe' AND complete = 1")),
-            count => count == 1);
+            () =>
+                line.ReadAsync(db =>
+                    db.CountAsync("SELECT count(*) FROM ac_erased WHERE user_name = 'zoe' AND complete = 1")
+                ),
+            count => count == 1
+        );
 
-        Assert.Equal((true, 2), await node.Get<IUserData>().FindErasureAsync("zoe") is { } zoe ? (zoe.IsDone, zoe.Messages) : default);
+        Assert.Equal(
+            (true, 2),
+            await node.Get<IUserData>().FindErasureAsync("zoe") is { } zoe ? (zoe.IsDone, zoe.Messages) : default
+        );
         Assert.Empty(await ExportedAsync(node, "zoe"));
     }
 
@@ -147,7 +174,10 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await rooms.SendAsync(s_withBob, "bob", new ChatMessage("a new salary") { Files = [file] });
         Assert.Equal([(s_withBob, 1L)], (await rooms.RoomsOfAsync("eve")).Select(room => (room.Room, room.Unread)));
         Assert.Equal(["a new salary"], await FoundAsync(rooms, "eve"));
-        Assert.Equal(["a new salary"], (await rooms.FindMessagesAsync("eve", new() { Text = "salary", Room = s_withBob })).Messages.Select(TextOf));
+        Assert.Equal(
+            ["a new salary"],
+            (await rooms.FindMessagesAsync("eve", new() { Text = "salary", Room = s_withBob })).Messages.Select(TextOf)
+        );
 
         await AssertUnknownAsync(node);
         Assert.True((await data.EraseAsync("eve")).IsDone);
@@ -162,15 +192,18 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         string? told = null;
         newcomer.Get<IChatHost>().UserErased += user => told = user;
         await SetStateAsync("Starting");
-        while (state.Snapshot.Members.Count() > 1) await state.Membership!.RefreshAsync();
+        while (state.Snapshot.Members.Count() > 1)
+            await state.Membership!.RefreshAsync();
         await SetStateAsync("In");
 
         await new NodeCaches(state, state.System!).DropAsync("max", CancellationToken.None);
 
         Assert.Equal("max", told);
 
-        Task SetStateAsync(string now) => line.TransactAsync(
-            db => db.RunAsync("UPDATE ac_life SET state = @now WHERE name = @name", ("now", now), ("name", newcomer.Name)));
+        Task SetStateAsync(string now) =>
+            line.TransactAsync(db =>
+                db.RunAsync("UPDATE ac_life SET state = @now WHERE name = @name", ("now", now), ("name", newcomer.Name))
+            );
     }
 
     private static async Task AssertUnknownAsync(TestNode node)
@@ -186,7 +219,8 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await TestCluster.UntilAsync(
             "the audit log has the rejection",
             async () => (await node.Get<IOperator>().ViewAsync("audit", Asked.Nothing))["audit"]!.AsArray(),
-            audit => audit.Any(entry => $"{entry!["what"]}: {entry["outcome"]}" == "erase user Eve: refused"));
+            audit => audit.Any(entry => $"{entry!["what"]}: {entry["outcome"]}" == "erase user Eve: refused")
+        );
     }
 
     private static async Task WriteAsync(TestNode node)
@@ -226,7 +260,8 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         await foreach (var entry in rooms.ListenAsync("lobby", after))
         {
             heard.Add(entry);
-            if (entry.Seq == last) break;
+            if (entry.Seq == last)
+                break;
         }
 
         return heard;

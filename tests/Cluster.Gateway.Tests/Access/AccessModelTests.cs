@@ -24,11 +24,15 @@ public sealed class AccessModelTests(ITestOutputHelper output)
         await RunAsync(FirstSeed, count, newDatabase: null);
 
         // Chance may leave a rare step out, but not in so many further sequences.
-        if (count < QuickSequences) return;
+        if (count < QuickSequences)
+            return;
         for (var done = count; _coverage.Unused.Count > 0 && done < count + FurtherSequencesMax; done += QuickSequences)
             await RunAsync(FirstSeed + done, QuickSequences, newDatabase: null);
         var unknown = _coverage.Unused;
-        Assert.True(unknown.Count == 0, $"No step of the model has used {string.Join(", ", unknown)}. Give each a rule and a step.");
+        Assert.True(
+            unknown.Count == 0,
+            $"No step of the model has used {string.Join(", ", unknown)}. Give each a rule and a step."
+        );
     }
 
     [Fact]
@@ -46,7 +50,9 @@ public sealed class AccessModelTests(ITestOutputHelper output)
     }
 
     private static int Setting(string name, int otherwise) =>
-        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } text
+            ? int.Parse(text, CultureInfo.InvariantCulture)
+            : otherwise;
 
     private async Task RunAsync(int firstSeed, int count, Func<string>? newDatabase)
     {

@@ -17,7 +17,11 @@ public sealed class ClaimedCursorTests
         await lea.AskAsync(1, $"\"cmd\":\"create\",{Team}");
         await lea.AskAsync(2, $"\"cmd\":\"do\",{Team},\"act\":\"invite\",\"whom\":\"kim\"");
         await first.AskAsync(1, $"\"cmd\":\"join\",{Team}");
-        await using var kim = await RawClient.GreetAsync(node.Url, "kim", $$"""{"op":"hello","v":1,"rooms":[{{{Team}},"after":4}]}""");
+        await using var kim = await RawClient.GreetAsync(
+            node.Url,
+            "kim",
+            $$"""{"op":"hello","v":1,"rooms":[{{{Team}},"after":4}]}"""
+        );
         Assert.Equal(3, (long)(await kim.NextAsync("rewind"))["after"]!);
 
         await lea.AskAsync(3, $"\"cmd\":\"do\",{Team},\"act\":\"ban\",\"whom\":\"kim\"");
@@ -36,13 +40,22 @@ public sealed class ClaimedCursorTests
         await using var node = await TestNode.StartAsync();
         await using var lea = await RawClient.GreetAsync(node.Url, "lea");
         await using var first = await RawClient.GreetAsync(node.Url, "max");
-        await lea.AskAsync(1,
-            $"\"cmd\":\"schedule\",{Board},{plan.Replace("TOMORROW", $"{DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds()}", StringComparison.Ordinal)}");
+        await lea.AskAsync(
+            1,
+            $"\"cmd\":\"schedule\",{Board},{plan.Replace("TOMORROW", $"{DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds()}", StringComparison.Ordinal)}"
+        );
         await lea.AskAsync(2, $"\"cmd\":\"join\",{Board}");
         Assert.Equal("Waiting", (string?)(await first.AskAsync(1, $"\"cmd\":\"join\",{Board}"))["code"]);
-        Assert.Equal("ok", (string?)(await lea.AskAsync(3, $"\"cmd\":\"say\",{Board},\"text\":\"not for the lobby\""))["op"]);
+        Assert.Equal(
+            "ok",
+            (string?)(await lea.AskAsync(3, $"\"cmd\":\"say\",{Board},\"text\":\"not for the lobby\""))["op"]
+        );
 
-        await using var max = await RawClient.GreetAsync(node.Url, "max", $$"""{"op":"hello","v":1,"rooms":[{{{Board}},"after":1}]}""");
+        await using var max = await RawClient.GreetAsync(
+            node.Url,
+            "max",
+            $$"""{"op":"hello","v":1,"rooms":[{{{Board}},"after":1}]}"""
+        );
         await max.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave",{{Board}}}""");
         var frames = await UntilAsync(max, "ok");
         await max.AskAsync(2, $"\"cmd\":\"join\",{Board}");
@@ -51,21 +64,29 @@ public sealed class ClaimedCursorTests
         await lea.AskAsync(5, $"\"cmd\":\"say\",{Board},\"text\":\"welcome\"");
         frames.Add(await max.AskAsync(4, $"\"cmd\":\"history\",{Board},\"after\":0,\"limit\":50"));
 
-        var texts = frames.SelectMany(frame => frame["items"]?.AsArray() ?? []).Select(item => (string?)item!["text"]).OfType<string>();
+        var texts = frames
+            .SelectMany(frame => frame["items"]?.AsArray() ?? [])
+            .Select(item => (string?)item!["text"])
+            .OfType<string>();
         Assert.Equal(["welcome"], texts);
     }
 
     [Theory]
     [InlineData(Team, "join", true)]
     [InlineData("\"room\":\"yard\"", "ping", false)]
-    public async Task A_leave_right_after_the_hello_shows_a_member_what_came_before_and_an_invited_user_nothing(string room, string accepts, bool isShown)
+    public async Task A_leave_right_after_the_hello_shows_a_member_what_came_before_and_an_invited_user_nothing(
+        string room,
+        string accepts,
+        bool isShown
+    )
     {
         using var folder = new TempFolder();
         await using var node = await RealNode.StartAsync(folder);
         await using var lea = await RawClient.GreetAsync(node.Url, "lea");
         await lea.AskAsync(1, $"\"cmd\":\"create\",{room}");
         await lea.AskAsync(2, $"\"cmd\":\"do\",{room},\"act\":\"invite\",\"whom\":\"max\"");
-        await using (var first = await RawClient.GreetAsync(node.Url, "max")) await first.AskAsync(1, $"\"cmd\":\"{accepts}\",{room}");
+        await using (var first = await RawClient.GreetAsync(node.Url, "max"))
+            await first.AskAsync(1, $"\"cmd\":\"{accepts}\",{room}");
         await lea.AskAsync(3, $"\"cmd\":\"say\",{room},\"text\":\"for members\"");
         await lea.AskAsync(4, $"\"cmd\":\"do\",{room},\"act\":\"close\"");
 
@@ -73,13 +94,19 @@ public sealed class ClaimedCursorTests
         await max.SendAsync($$"""{"op":"hello","v":1,"rooms":[{{{room}},"after":2,"at":1}]}""");
         await max.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave",{{room}}}""");
 
-        Assert.Equal(isShown, (await UntilAsync(max, "ok")).Exists(frame => frame.ToJsonString().Contains("for members", StringComparison.Ordinal)));
+        Assert.Equal(
+            isShown,
+            (await UntilAsync(max, "ok")).Exists(frame =>
+                frame.ToJsonString().Contains("for members", StringComparison.Ordinal)
+            )
+        );
     }
 
     private static async Task<List<JsonObject>> UntilAsync(RawClient client, string op)
     {
         var frames = new List<JsonObject>();
-        while ((string?)frames.LastOrDefault()?["op"] != op) frames.Add((await client.NextAsync())!);
+        while ((string?)frames.LastOrDefault()?["op"] != op)
+            frames.Add((await client.NextAsync())!);
         return frames;
     }
 }

@@ -40,13 +40,22 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
 
         Task[] tries =
         [
-            guest.JoinAsync("review"), guest.SayAsync(RoomAddress.Direct("bob"), "psst"), guest.Conference("other").JoinAsync(),
-            guest.Conference("review").ScheduleAsync(), guest.Conference("review").CreateGuestLinkAsync(), guest.RoomsAsync(),
-            guest.SearchAsync("x"), guest.DirectoryAsync(), guest.PresenceAsync(["bob"]), guest.WatchAsync(["bob"]), guest.SetStatusAsync("busy"),
+            guest.JoinAsync("review"),
+            guest.SayAsync(RoomAddress.Direct("bob"), "psst"),
+            guest.Conference("other").JoinAsync(),
+            guest.Conference("review").ScheduleAsync(),
+            guest.Conference("review").CreateGuestLinkAsync(),
+            guest.RoomsAsync(),
+            guest.SearchAsync("x"),
+            guest.DirectoryAsync(),
+            guest.PresenceAsync(["bob"]),
+            guest.WatchAsync(["bob"]),
+            guest.SetStatusAsync("busy"),
             call.DoAsync("host", id),
         ];
 
-        foreach (var tried in tries) Assert.Equal(ErrorCodes.NotAllowed, await CodeAsync(tried));
+        foreach (var tried in tries)
+            Assert.Equal(ErrorCodes.NotAllowed, await CodeAsync(tried));
         Assert.Equal(["Bob Byrne"], (await guest.UsersAsync(["bob", "absent"])).Select(user => user.DisplayName));
         Assert.Empty(await guest.SearchUsersAsync("a"));
     }
@@ -68,7 +77,10 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         await present.Conference("board").SayAsync("Still here");
         await present.Conference("board").LeaveAsync();
         Assert.Equal(ErrorCodes.LinkRevoked, await CodeAsync(present.Conference("board").JoinAsync()));
-        await using var invited = await ConnectAsync(await server.Node.Get<IConferences>().CreateGuestLinkAsync("board", "cat"), "New");
+        await using var invited = await ConnectAsync(
+            await server.Node.Get<IConferences>().CreateGuestLinkAsync("board", "cat"),
+            "New"
+        );
         await AdmitAsync(call, invited);
     }
 
@@ -79,11 +91,18 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         await using var lea = await ChatUser.ConnectAsync("lea", server.Node.Url);
         var call = lea.Client.Conference("short");
         await call.JoinAsync();
-        await using var guest = await ConnectAsync(await call.CreateGuestLinkAsync(DateTimeOffset.UtcNow.AddSeconds(8)), "Kim");
+        await using var guest = await ConnectAsync(
+            await call.CreateGuestLinkAsync(DateTimeOffset.UtcNow.AddSeconds(8)),
+            "Kim"
+        );
         await AdmitAsync(call, guest);
         var admitted = System.Diagnostics.Stopwatch.StartNew();
 
-        await Eventually.IsAsync("the guest has left", async () => (await call.StateAsync()).People.Count == 1, () => "two people");
+        await Eventually.IsAsync(
+            "the guest has left",
+            async () => (await call.StateAsync()).People.Count == 1,
+            () => "two people"
+        );
 
         Assert.InRange(admitted.Elapsed.TotalSeconds, 0, 18); // A participant without a connection would be dropped after 20 s.
     }
@@ -99,8 +118,14 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         Assert.Equal(ErrorCodes.NotHost, await CodeAsync(eve.Client.Conference("weekly").CreateGuestLinkAsync()));
         Assert.Equal(ErrorCodes.NotHost, await CodeAsync(eve.Client.Conference("weekly").DoAsync("revokeLinks")));
         Assert.Equal(ErrorCodes.NotHost, await CodeAsync(eve.Client.Conference("none such").CreateGuestLinkAsync()));
-        foreach (var expires in (DateTimeOffset[])[DateTimeOffset.UtcNow.AddDays(91), DateTimeOffset.UtcNow.AddMinutes(-1), DateTimeOffset.MaxValue])
-            Assert.Equal(ErrorCodes.BadCommand, await CodeAsync(dan.Client.Conference("weekly").CreateGuestLinkAsync(expires)));
+        foreach (
+            var expires in (DateTimeOffset[])
+                [DateTimeOffset.UtcNow.AddDays(91), DateTimeOffset.UtcNow.AddMinutes(-1), DateTimeOffset.MaxValue]
+        )
+            Assert.Equal(
+                ErrorCodes.BadCommand,
+                await CodeAsync(dan.Client.Conference("weekly").CreateGuestLinkAsync(expires))
+            );
     }
 
     [Fact]
@@ -111,15 +136,21 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         var forged = Base64Url.DecodeFromChars(links.Seal(valid));
         forged[0]++; // A later expiry.
 
-        foreach (var (link, name, says) in new[]
-        {
-            (Base64Url.EncodeToString(forged), "Kim", "not valid"),
-            (links.Seal(valid)[..^5], "Kim", "not valid"),
-            (new GuestLinks(() => ["the secret of another cluster"], TimeProvider.System).Seal(valid), "Kim", "not valid"),
-            (links.Seal(valid with { Expires = DateTimeOffset.UtcNow.AddSeconds(-1) }), "Kim", "has expired"),
-            (links.Seal(valid), new string('x', 41), "1 to 40 characters"),
-            (links.Seal(valid), "a\nb", "1 to 40 characters"),
-        })
+        foreach (
+            var (link, name, says) in new[]
+            {
+                (Base64Url.EncodeToString(forged), "Kim", "not valid"),
+                (links.Seal(valid)[..^5], "Kim", "not valid"),
+                (
+                    new GuestLinks(() => ["the secret of another cluster"], TimeProvider.System).Seal(valid),
+                    "Kim",
+                    "not valid"
+                ),
+                (links.Seal(valid with { Expires = DateTimeOffset.UtcNow.AddSeconds(-1) }), "Kim", "has expired"),
+                (links.Seal(valid), new string('x', 41), "1 to 40 characters"),
+                (links.Seal(valid), "a\nb", "1 to 40 characters"),
+            }
+        )
         {
             var rejected = await Assert.ThrowsAnyAsync<Exception>(() => ConnectAsync(link, name));
             Assert.Contains(says, rejected.Message, StringComparison.Ordinal);
@@ -130,18 +161,29 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
     public void No_change_of_one_character_of_a_pass_gives_the_same_guest_or_another_conference()
     {
         var links = new GuestLinks(() => ["a secret"], TimeProvider.System);
-        var link = new GuestLink("sales", 7, DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddHours(1).ToUnixTimeSeconds()));
-        var pass = $"Bearer {links.Seal(link)}.0123456789abcdef.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes("Kim"))}";
+        var link = new GuestLink(
+            "sales",
+            7,
+            DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddHours(1).ToUnixTimeSeconds())
+        );
+        var pass =
+            $"Bearer {links.Seal(link)}.0123456789abcdef.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes("Kim"))}";
         var original = Guests.CredentialsOf(pass, links);
         var random = new Random(25);
 
         for (var i = 0; i < 5_000; i++)
         {
             var at = random.Next(pass.Length);
-            var changed = Guests.CredentialsOf($"{pass[..at]}{(char)random.Next(32, 127)}{pass[(at + random.Next(2))..]}", links);
+            var changed = Guests.CredentialsOf(
+                $"{pass[..at]}{(char)random.Next(32, 127)}{pass[(at + random.Next(2))..]}",
+                links
+            );
             Assert.True(changed.User is null ? changed.Fault.Length > 0 : changed.Guest == link);
         }
-        Assert.NotEqual(original.User, Guests.CredentialsOf(pass.Replace(".0123", ".3210", StringComparison.Ordinal), links).User);
+        Assert.NotEqual(
+            original.User,
+            Guests.CredentialsOf(pass.Replace(".0123", ".3210", StringComparison.Ordinal), links).User
+        );
         Assert.Contains("admits no guests", Guests.CredentialsOf(pass, links: null).Fault, StringComparison.Ordinal);
     }
 
@@ -156,11 +198,19 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         return id;
     }
 
-    private static async Task<string> CodeAsync(Task command) => (await Assert.ThrowsAsync<CommandRefusedException>(() => command)).Code;
+    private static async Task<string> CodeAsync(Task command) =>
+        (await Assert.ThrowsAsync<CommandRefusedException>(() => command)).Code;
 
     private async Task<ClusterClient> ConnectAsync(string link, string name)
     {
-        var client = new ClusterClient(new() { Hosts = [server.Node.Url], Path = "/ws/guest", AccessToken = GuestPass.For(link, name) });
+        var client = new ClusterClient(
+            new()
+            {
+                Hosts = [server.Node.Url],
+                Path = "/ws/guest",
+                AccessToken = GuestPass.For(link, name),
+            }
+        );
         await client.ConnectAsync();
         return client;
     }
@@ -172,7 +222,9 @@ public sealed class GuestTests(GuestTests.Server server) : IClassFixture<GuestTe
         internal RealNode Node { get; private set; } = null!;
 
         public async ValueTask InitializeAsync() =>
-            Node = await RealNode.StartAsync(_folder, after: services => services.Configure<ClusterGatewayOptions>(options => options.AllowsGuests = true));
+            Node = await RealNode.StartAsync(_folder, after: services =>
+                services.Configure<ClusterGatewayOptions>(options => options.AllowsGuests = true)
+            );
 
         public async ValueTask DisposeAsync()
         {

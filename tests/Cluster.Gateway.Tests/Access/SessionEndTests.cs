@@ -33,10 +33,17 @@ public sealed class SessionEndTests : IDisposable
         await phone.AskAsync(1, Join);
         var (sessions, cancel) = (one.Get<IClientSessions>(), TestContext.Current.CancellationToken);
 
-        Assert.True(await sessions.DisconnectSessionAsync("nora", "phone", cancel) is { Connections: 1, Unreached: [] });
+        Assert.True(
+            await sessions.DisconnectSessionAsync("nora", "phone", cancel) is { Connections: 1, Unreached: [] }
+        );
         Assert.Equal("SignedOut", await ByeAsync(phone));
         // Media ends with it.
-        while (!$"{(await other.NextAsync())!["items"]?.ToJsonString()}".Contains("\"left\",\"user\":\"nora\"", StringComparison.Ordinal)) { }
+        while (
+            !$"{(await other.NextAsync())!["items"]?.ToJsonString()}".Contains(
+                "\"left\",\"user\":\"nora\"",
+                StringComparison.Ordinal
+            )
+        ) { }
         Assert.Equal("ok", (string?)(await laptop.AskAsync(1, "\"cmd\":\"ping\""))["op"]);
 
         Assert.Empty((await sessions.DisconnectUserAsync("nora", cancel)).Unreached);

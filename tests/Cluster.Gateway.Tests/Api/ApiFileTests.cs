@@ -31,9 +31,13 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(app.Token("Ranger"));
         var id = await SendFileAsync(http, "ranges", "Ranger");
         using var request = new HttpRequestMessage(HttpMethod.Get, $"rooms/ranges/files/{id}");
-        if (range.Length > 0) request.Headers.TryAddWithoutValidation("Range", range);
+        if (range.Length > 0)
+            request.Headers.TryAddWithoutValidation("Range", range);
         if (ifRange.Length > 0)
-            request.Headers.TryAddWithoutValidation("If-Range", $"\"{ifRange.Replace("ID", id, StringComparison.Ordinal)}\"");
+            request.Headers.TryAddWithoutValidation(
+                "If-Range",
+                $"\"{ifRange.Replace("ID", id, StringComparison.Ordinal)}\""
+            );
 
         using var answer = await http.SendAsync(request);
 
@@ -51,7 +55,12 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
     [InlineData("GET", "If-Match", "\"ID\"", "200 10 0123456789")]
     [InlineData("GET", "If-Match", "\"other\"", "412")]
     [InlineData("GET", "If-Match", "W/\"ID\"", "412")]
-    public async Task A_download_answers_HEAD_and_conditions_on_its_ETag(string method, string header, string value, string expected)
+    public async Task A_download_answers_HEAD_and_conditions_on_its_ETag(
+        string method,
+        string header,
+        string value,
+        string expected
+    )
     {
         using var http = app.Http(app.Token("Tagger"));
         var id = await SendFileAsync(http, "tags", "Tagger");
@@ -62,29 +71,50 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
 
         var body = await answer.Content.ReadAsStringAsync();
         Assert.StartsWith(
-            expected, $"{(int)answer.StatusCode} {answer.Content.Headers.ContentLength ?? 0} {body}", StringComparison.Ordinal);
-        if (expected != "412") Assert.Equal($"\"{id}\"", answer.Headers.ETag?.Tag);
+            expected,
+            $"{(int)answer.StatusCode} {answer.Content.Headers.ContentLength ?? 0} {body}",
+            StringComparison.Ordinal
+        );
+        if (expected != "412")
+            Assert.Equal($"\"{id}\"", answer.Headers.ETag?.Tag);
     }
 
     [Fact]
     public async Task A_file_is_only_saved_by_browsers_and_only_for_those_who_may_read_its_message()
     {
-        using HttpClient author = app.Http(app.Token("Filer")), other = app.Http(app.Token("Reader"), node: 1);
+        using HttpClient author = app.Http(app.Token("Filer")),
+            other = app.Http(app.Token("Reader"), node: 1);
         var path = $"rooms/filed/files/{await SendFileAsync(author, "filed", "Filer")}";
         Assert.Equal(HttpStatusCode.Forbidden, (await other.GetAsync(path)).StatusCode);
-        Assert.Equal(HttpStatusCode.Forbidden, (await other.PostAsync("rooms/filed/files?filename=a", new StringContent("a"))).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await other.PostAsync("rooms/filed/files?filename=a", new StringContent("a"))).StatusCode
+        );
 
         await app.Get<IChatRooms>().JoinAsync("filed", "Reader");
         using var answer = await other.GetAsync(path);
-        Assert.Equal(("attachment", "<b>é.html"),
-            (answer.Content.Headers.ContentDisposition!.DispositionType, answer.Content.Headers.ContentDisposition.FileNameStar));
-        Assert.Contains("sandbox", answer.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("attachment", "<b>é.html"),
+            (
+                answer.Content.Headers.ContentDisposition!.DispositionType,
+                answer.Content.Headers.ContentDisposition.FileNameStar
+            )
+        );
+        Assert.Contains(
+            "sandbox",
+            answer.Headers.GetValues("Content-Security-Policy").Single(),
+            StringComparison.Ordinal
+        );
 
         await app.Get<IChatRooms>().JoinAsync("elsewhere", "Reader");
         Assert.Equal(
-            HttpStatusCode.NotFound, (await other.GetAsync(path.Replace("filed", "elsewhere", StringComparison.Ordinal))).StatusCode);
+            HttpStatusCode.NotFound,
+            (await other.GetAsync(path.Replace("filed", "elsewhere", StringComparison.Ordinal))).StatusCode
+        );
         Assert.Equal(HttpStatusCode.NotFound, (await other.GetAsync("rooms/filed/files/..%5Csecret")).StatusCode);
-        (await author.PostAsync("rooms/filed/actions", Json("""{"act":"ban","whom":"Reader"}"""))).EnsureSuccessStatusCode();
+        (
+            await author.PostAsync("rooms/filed/actions", Json("""{"act":"ban","whom":"Reader"}"""))
+        ).EnsureSuccessStatusCode();
         Assert.Equal(HttpStatusCode.Forbidden, (await other.GetAsync(path)).StatusCode);
     }
 
@@ -115,9 +145,13 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
         if (await app.Get<IChatRooms>().CreateAsync(room, user) is { Refusal: not RoomRefusal.None })
             await app.Get<IChatRooms>().JoinAsync(room, user);
         using var uploaded = await http.PostAsync(
-            $"rooms/{room}/files?filename={Uri.EscapeDataString("../<b>é.html")}", new StringContent(Digits));
+            $"rooms/{room}/files?filename={Uri.EscapeDataString("../<b>é.html")}",
+            new StringContent(Digits)
+        );
         var id = (string)JsonNode.Parse(await uploaded.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["id"]!;
-        (await http.PostAsync($"rooms/{room}/messages", Json($$"""{"text":"here","files":["{{id}}"]}"""))).EnsureSuccessStatusCode();
+        (
+            await http.PostAsync($"rooms/{room}/messages", Json($$"""{"text":"here","files":["{{id}}"]}"""))
+        ).EnsureSuccessStatusCode();
         return id;
     }
 }

@@ -14,7 +14,10 @@ public sealed class ApiPieceTests
     {
         using var folder = new TempFolder();
         await using var node = await RealNode.StartAsync(
-            folder, after: services => services.AddSingleton<IMessageFilter, Censor>(), map: app => app.MapClusterApi());
+            folder,
+            after: services => services.AddSingleton<IMessageFilter, Censor>(),
+            map: app => app.MapClusterApi()
+        );
         using var http = new HttpClient { BaseAddress = new(node.Url, "/api/chat/rooms/lobby/") };
         http.DefaultRequestHeaders.Authorization = new("Bearer", "bot");
         await using var ann = await ChatUser.ConnectAsync("ann", node.Url);
@@ -33,35 +36,49 @@ public sealed class ApiPieceTests
         Assert.Equal("TextTooLong", await AppendAsync(3, new string('x', 8_001)));
         Assert.Equal("BadCommand", await AppendAsync(3, @"\ud83d"));
         await SeesAsync("Oh ****, for");
-        for (var piece = 3; piece <= 5; piece++) Assert.Equal("", await AppendAsync(piece, new string('語', 8_000)));
+        for (var piece = 3; piece <= 5; piece++)
+            Assert.Equal("", await AppendAsync(piece, new string('語', 8_000)));
         Assert.Equal("TextTooLong", await AppendAsync(6, new string('語', 8_000)));
-        for (var tries = 0; tries < 2; tries++) Assert.Equal("", await PostAsync("messages/2/pieces", """{"piece":6,"text":"!","last":true}"""));
+        for (var tries = 0; tries < 2; tries++)
+            Assert.Equal("", await PostAsync("messages/2/pieces", """{"piece":6,"text":"!","last":true}"""));
         Assert.Equal("NotOpen", await AppendAsync(7, "late"));
 
         var whole = $"Oh ****, for{new string('語', 24_000)}!";
         await ann.UntilSeenAsync("lobby", 4);
-        Assert.Equal((whole, Client.StreamState.Complete), (ann.ItemsOf("lobby")[^1].Text, ann.ItemsOf("lobby")[^1].Stream));
+        Assert.Equal(
+            (whole, Client.StreamState.Complete),
+            (ann.ItemsOf("lobby")[^1].Text, ann.ItemsOf("lobby")[^1].Stream)
+        );
         Assert.DoesNotContain(seen, text => text.Contains("darn", StringComparison.Ordinal));
         Assert.Equal(whole, Assert.Single((await ann.Client.MessagesBeforeAsync("lobby", 5, limit: 1)).Items).Text);
         var page = JsonNode.Parse(await http.GetStringAsync("messages?onlyMessages=true&limit=1"))!;
-        Assert.Equal("2 complete ", $"{page["items"]![0]!["seq"]} {page["items"]![0]!["stream"]} {page["items"]![0]!["edited"]}");
+        Assert.Equal(
+            "2 complete ",
+            $"{page["items"]![0]!["seq"]} {page["items"]![0]!["stream"]} {page["items"]![0]!["edited"]}"
+        );
 
-        Task SeesAsync(string text) => Eventually.IsAsync($"ann sees {text}", () => seen.LastOrDefault() == text, () => string.Join('|', seen));
+        Task SeesAsync(string text) =>
+            Eventually.IsAsync($"ann sees {text}", () => seen.LastOrDefault() == text, () => string.Join('|', seen));
 
-        Task<string> AppendAsync(int piece, string text) => PostAsync("messages/2/pieces", $$"""{"piece":{{piece}},"text":"{{text}}"}""");
+        Task<string> AppendAsync(int piece, string text) =>
+            PostAsync("messages/2/pieces", $$"""{"piece":{{piece}},"text":"{{text}}"}""");
 
         async Task<string> PostAsync(string path, string body)
         {
             using var response = await http.PostAsync(path, new StringContent(body, Encoding.UTF8, "application/json"));
-            return response.IsSuccessStatusCode ? "" : $"{JsonNode.Parse(await response.Content.ReadAsStringAsync())!["code"]}";
+            return response.IsSuccessStatusCode
+                ? ""
+                : $"{JsonNode.Parse(await response.Content.ReadAsStringAsync())!["code"]}";
         }
     }
 
     private sealed class Censor : IMessageFilter
     {
-        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) => new(
-            !message.IsPartial || message.Text.Contains("forbidden", StringComparison.Ordinal)
-                ? FilterResult.Reject("No.")
-                : FilterResult.Rewrite(message.Text.Replace("darn", "****", StringComparison.Ordinal)));
+        public ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel) =>
+            new(
+                !message.IsPartial || message.Text.Contains("forbidden", StringComparison.Ordinal)
+                    ? FilterResult.Reject("No.")
+                    : FilterResult.Rewrite(message.Text.Replace("darn", "****", StringComparison.Ordinal))
+            );
     }
 }

@@ -21,21 +21,40 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
 
         Assert.Equal(
             ClusterApiEndpoint.Routes(new()).Select(route => $"{route.Method} {route.Pattern}").Order(),
-            paths.SelectMany(path => path.Value!.AsObject().Select(method => $"{method.Key.ToUpperInvariant()} {path.Key}")).Order());
+            paths
+                .SelectMany(path =>
+                    path.Value!.AsObject().Select(method => $"{method.Key.ToUpperInvariant()} {path.Key}")
+                )
+                .Order()
+        );
     }
 
     [Fact]
     public async Task A_key_takes_effect_once_on_any_node_and_only_with_the_same_body()
     {
-        using HttpClient one = app.Http(app.Token("Eva")), two = app.Http(app.Token("Eva"), node: 1), other = app.Http(app.Token("Fay"));
+        using HttpClient one = app.Http(app.Token("Eva")),
+            two = app.Http(app.Token("Eva"), node: 1),
+            other = app.Http(app.Token("Fay"));
         Assert.Equal("200 1", await SendAsync(one, "POST rooms/keys", """{"title":"A"}""", "Idempotency-Key: c"));
         Assert.Equal("422 IdUsed", await SendAsync(two, "POST rooms/keys", """{"title":"B"}""", "Idempotency-Key: c"));
         await SendAsync(other, "PUT rooms/keys/members/me");
 
-        Assert.Equal("200 3", await SendAsync(one, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k"));
-        Assert.Equal("200 3", await SendAsync(two, "POST rooms/%20keys/messages", """{ "text": "stamp" }""", "Idempotency-Key: \"k\""));
-        Assert.Equal("422 IdUsed", await SendAsync(two, "POST rooms/keys/messages", """{"text":"stamp","data":1}""", "Idempotency-Key: k"));
-        Assert.Equal("200 4", await SendAsync(other, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k"));
+        Assert.Equal(
+            "200 3",
+            await SendAsync(one, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k")
+        );
+        Assert.Equal(
+            "200 3",
+            await SendAsync(two, "POST rooms/%20keys/messages", """{ "text": "stamp" }""", "Idempotency-Key: \"k\"")
+        );
+        Assert.Equal(
+            "422 IdUsed",
+            await SendAsync(two, "POST rooms/keys/messages", """{"text":"stamp","data":1}""", "Idempotency-Key: k")
+        );
+        Assert.Equal(
+            "200 4",
+            await SendAsync(other, "POST rooms/keys/messages", """{"text":"stamp"}""", "Idempotency-Key: k")
+        );
     }
 
     [Theory]
@@ -43,7 +62,12 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
     [InlineData("POST rooms/faults/messages", """{"txt":"hello"}""", "", "400 BadCommand")]
     [InlineData("POST rooms/faults/messages", """{"text":""", "", "400 BadCommand")]
     [InlineData("POST rooms/faults/messages", """{"text":"\ud800"}""", "", "400 BadCommand")]
-    [InlineData("POST rooms/faults/messages", """{"text":"","data":[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]}""", "", "400 DataTooDeep")]
+    [InlineData(
+        "POST rooms/faults/messages",
+        """{"text":"","data":[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]}""",
+        "",
+        "400 DataTooDeep"
+    )]
     [InlineData("GET search?text=a&since=yesterday", null, "", "400 BadCommand")]
     [InlineData("GET search?text=a&since=2027-01-31T09:00:00+01:00&until=2027-02-01", null, "", "200 ")]
     [InlineData("GET directory", null, "", "403 NotAllowed")]
@@ -67,20 +91,26 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(app.Token("Gus"));
         await SendAsync(http, "PUT rooms/faults/members/me");
 
-        Assert.Equal(expected, await SendAsync(http, route, body == "LARGE" ? $"\"{new string('x', 70_000)}\"" : body, header));
+        Assert.Equal(
+            expected,
+            await SendAsync(http, route, body == "LARGE" ? $"\"{new string('x', 70_000)}\"" : body, header)
+        );
     }
 
     [Fact]
     public async Task No_route_shows_a_room_to_a_stranger_or_works_without_a_user()
     {
         await app.Get<IChatRooms>().CreateAsync(RoomName.Private("vault"), "Owner");
-        using HttpClient stranger = app.Http(app.Token("Ivy")), nobody = app.Http("not a token");
+        using HttpClient stranger = app.Http(app.Token("Ivy")),
+            nobody = app.Http("not a token");
 
         foreach (var (method, pattern, _) in ClusterApiEndpoint.Routes(new()))
         {
-            var route = $"{method} {pattern[1..].Replace("{kind}/{name}", "private/vault").Replace("{seq}", "1").Replace("{emoji}", "x")}?text=a";
+            var route =
+                $"{method} {pattern[1..].Replace("{kind}/{name}", "private/vault").Replace("{seq}", "1").Replace("{emoji}", "x")}?text=a";
             Assert.Equal("401 NoUser", await SendAsync(nobody, route));
-            if (method == "GET" && route.Contains("vault")) Assert.Equal("403 NotInRoom", await SendAsync(stranger, route));
+            if (method == "GET" && route.Contains("vault"))
+                Assert.Equal("403 NotInRoom", await SendAsync(stranger, route));
         }
     }
 
@@ -93,7 +123,10 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(app.Token("Jim"));
         var (encoding, room) = (Encoding.GetEncoding(name), $"a/b%2F {name}");
         await app.Get<IChatRooms>().JoinAsync(room, "Jim");
-        var content = new ByteArrayContent([.. withMark ? encoding.GetPreamble() : [], .. encoding.GetBytes("{\r\n\"text\":\"Grüße\"}\r\n")]);
+        var content = new ByteArrayContent([
+            .. withMark ? encoding.GetPreamble() : [],
+            .. encoding.GetBytes("{\r\n\"text\":\"Grüße\"}\r\n"),
+        ]);
         content.Headers.ContentType = new("application/json", withCharset ? name : null);
 
         (await http.PostAsync($"rooms/{Uri.EscapeDataString(room)}/messages", content)).EnsureSuccessStatusCode();
@@ -109,7 +142,8 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         await rooms.SayAsync(room, "Owner", "before Kit came");
         await rooms.DoAsync(room, "Owner", RoomAct.Invite, "Kit");
         await rooms.JoinAsync(room, "Kit");
-        using HttpClient one = app.Http(app.Token("Kit")), two = app.Http(app.Token("Kit"), node: 1);
+        using HttpClient one = app.Http(app.Token("Kit")),
+            two = app.Http(app.Token("Kit"), node: 1);
 
         var first = await TakeAsync(2, EventsAsync(one, "private/stream/events?after=0"));
         await rooms.SayAsync(room, "Owner", "while away\n\ndata: forged");
@@ -117,12 +151,16 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         await foreach (var received in EventsAsync(two, "private/stream/events?after=0", first[^1].EventId))
         {
             second.Add(received);
-            if (second.Count != 2) continue;
+            if (second.Count != 2)
+                continue;
             await rooms.DoAsync(room, "Owner", RoomAct.Remove, "Kit");
             await rooms.SayAsync(room, "Owner", "after Kit left");
         }
 
-        Assert.Equal(["ready 3", "item 4", "ready 4", "item 5", "item 6", "left 6"], first.Concat(second).Select(e => $"{e.EventType} {e.EventId!.Split('-')[0]}"));
+        Assert.Equal(
+            ["ready 3", "item 4", "ready 4", "item 5", "item 6", "left 6"],
+            first.Concat(second).Select(e => $"{e.EventType} {e.EventId!.Split('-')[0]}")
+        );
         Assert.Equal("while away\n\ndata: forged", (string?)JsonNode.Parse(second[1].Data)!["text"]);
     }
 
@@ -136,9 +174,14 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(app.Token(user, TimeSpan.FromSeconds(seconds)), node: 1);
         using var response = await http.GetAsync("rooms/ending/events", HttpCompletionOption.ResponseHeadersRead);
 
-        if (isDisconnected) Assert.Equal(1, (await app.Get<IClientSessions>().DisconnectUserAsync(user)).Connections);
+        if (isDisconnected)
+            Assert.Equal(1, (await app.Get<IClientSessions>().DisconnectUserAsync(user)).Connections);
 
-        Assert.Contains("event: ready", await response.Content.ReadAsStringAsync().WaitAsync(TimeSpan.FromSeconds(30)), StringComparison.Ordinal);
+        Assert.Contains(
+            "event: ready",
+            await response.Content.ReadAsStringAsync().WaitAsync(TimeSpan.FromSeconds(30)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -158,11 +201,17 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(app.Token("Oda"));
         await app.Get<IChatRooms>().JoinAsync("queue", "Oda");
 
-        var calls = Enumerable.Range(0, 129).Select(_ => SendAsync(http, "POST rooms/queue/messages", """{"text":"hold"}""")).ToList();
+        var calls = Enumerable
+            .Range(0, 129)
+            .Select(_ => SendAsync(http, "POST rooms/queue/messages", """{"text":"hold"}"""))
+            .ToList();
 
         Assert.Equal("429 Busy", await await Task.WhenAny(calls));
         app.Held.SetResult();
-        Assert.Equal(128, (await Task.WhenAll(calls)).Count(answer => answer.StartsWith("200", StringComparison.Ordinal)));
+        Assert.Equal(
+            128,
+            (await Task.WhenAll(calls)).Count(answer => answer.StartsWith("200", StringComparison.Ordinal))
+        );
     }
 
     private static async Task<List<T>> TakeAsync<T>(int count, IAsyncEnumerable<T> all)
@@ -171,29 +220,41 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
         await foreach (var one in all)
         {
             taken.Add(one);
-            if (taken.Count == count) break;
+            if (taken.Count == count)
+                break;
         }
         return taken;
     }
 
-    private static async IAsyncEnumerable<SseItem<string>> EventsAsync(HttpClient http, string url, string? lastId = null)
+    private static async IAsyncEnumerable<SseItem<string>> EventsAsync(
+        HttpClient http,
+        string url,
+        string? lastId = null
+    )
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
-        if (lastId is not null) request.Headers.Add("Last-Event-ID", lastId);
+        if (lastId is not null)
+            request.Headers.Add("Last-Event-ID", lastId);
         using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, limit.Token);
         var stream = await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(limit.Token);
-        await foreach (var received in SseParser.Create(stream).EnumerateAsync(limit.Token)) yield return received;
+        await foreach (var received in SseParser.Create(stream).EnumerateAsync(limit.Token))
+            yield return received;
     }
 
     /// <summary>The status, and the answer's sequence number or the problem's code.</summary>
     private static async Task<string> SendAsync(HttpClient http, string route, string? body = null, string header = "")
     {
         using var request = new HttpRequestMessage(new HttpMethod(route.Split(' ')[0]), route.Split(' ')[1]);
-        if (body is not null) request.Content = new StringContent(body, Encoding.UTF8, "application/json");
-        if (header.Split(": ") is [var name, var value]) request.Headers.Add(name, value);
+        if (body is not null)
+            request.Content = new StringContent(body, Encoding.UTF8, "application/json");
+        if (header.Split(": ") is [var name, var value])
+            request.Headers.Add(name, value);
         using var response = await http.SendAsync(request);
-        Assert.Equal(response.IsSuccessStatusCode ? "application/json" : "application/problem+json", response.Content.Headers.ContentType?.MediaType);
+        Assert.Equal(
+            response.IsSuccessStatusCode ? "application/json" : "application/problem+json",
+            response.Content.Headers.ContentType?.MediaType
+        );
         var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
         return $"{(int)response.StatusCode} {answer["seq"] ?? answer["code"]}";
     }

@@ -26,11 +26,18 @@ public sealed class CorsTests
         var host = new MemoryHost("node1", new MemoryCluster()) { Origins = [Origin] };
         await using var app = Build(host);
         await app.StartAsync();
-        using var http =
-            new HttpClient { BaseAddress = new Uri($"{app.Urls.Single()}/api/chat/"), DefaultRequestHeaders = { { "Origin", Origin } } };
+        using var http = new HttpClient
+        {
+            BaseAddress = new Uri($"{app.Urls.Single()}/api/chat/"),
+            DefaultRequestHeaders = { { "Origin", Origin } },
+        };
         using var asking = new HttpRequestMessage(HttpMethod.Options, "rooms/lobby/members/me")
         {
-            Headers = { { "Access-Control-Request-Method", "PUT" }, { "Access-Control-Request-Headers", "authorization,idempotency-key" } },
+            Headers =
+            {
+                { "Access-Control-Request-Method", "PUT" },
+                { "Access-Control-Request-Headers", "authorization,idempotency-key" },
+            },
         };
 
         using var preflight = await http.SendAsync(asking);
@@ -42,8 +49,14 @@ public sealed class CorsTests
 
         HttpResponseMessage[] answers = [preflight, anonymous, joined, later];
         Assert.Equal(
-            [HttpStatusCode.NoContent, HttpStatusCode.Unauthorized, HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable],
-            answers.Select(answer => answer.StatusCode));
+            [
+                HttpStatusCode.NoContent,
+                HttpStatusCode.Unauthorized,
+                HttpStatusCode.OK,
+                HttpStatusCode.ServiceUnavailable,
+            ],
+            answers.Select(answer => answer.StatusCode)
+        );
         Assert.All(answers, answer => Assert.Equal([Origin], answer.Headers.GetValues("Access-Control-Allow-Origin")));
         Assert.Equal(["Retry-After"], later.Headers.GetValues("Access-Control-Expose-Headers"));
         Assert.Equal(TimeSpan.FromSeconds(1), later.Headers.RetryAfter?.Delta);
@@ -59,8 +72,11 @@ public sealed class CorsTests
         builder.Services.AddSingleton<ClusterGateway>().AddSingleton<ApiLimits>();
         builder.Services.AddAuthorization().AddAuthentication().AddBearerToken();
         builder.Services.AddDataProtection().UseEphemeralDataProtectionProvider();
-        builder.Services.AddCors(cors => cors.AddPolicy("pages", policy => policy
-            .WithOrigins(Origin).AllowAnyMethod().AllowAnyHeader().AllowCredentials()));
+        builder.Services.AddCors(cors =>
+            cors.AddPolicy("pages", policy =>
+                policy.WithOrigins(Origin).AllowAnyMethod().AllowAnyHeader().AllowCredentials()
+            )
+        );
         var app = builder.Build();
         app.UseCors();
         app.UseAuthentication();
@@ -74,6 +90,9 @@ public sealed class CorsTests
         const string Scheme = BearerTokenDefaults.AuthenticationScheme;
         var user = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "ann")], "test"));
         var ticket = new AuthenticationTicket(user, new() { ExpiresUtc = DateTimeOffset.UtcNow.AddHours(1) }, Scheme);
-        return app.Services.GetRequiredService<IOptionsMonitor<BearerTokenOptions>>().Get(Scheme).BearerTokenProtector.Protect(ticket);
+        return app
+            .Services.GetRequiredService<IOptionsMonitor<BearerTokenOptions>>()
+            .Get(Scheme)
+            .BearerTokenProtector.Protect(ticket);
     }
 }

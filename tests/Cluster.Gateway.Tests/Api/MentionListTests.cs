@@ -18,7 +18,8 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
     [Fact]
     public async Task Clients_page_through_the_rooms_that_the_policy_lets_them_read()
     {
-        foreach (var room in (string[])["one", "unreadable", "two"]) await MentionAsync(room, "ann", "bob");
+        foreach (var room in (string[])["one", "unreadable", "two"])
+            await MentionAsync(room, "ann", "bob");
         await using var bob = await ChatUser.ConnectAsync("bob", app.Url);
 
         var first = await bob.Client.MentionsAsync(limit: 1);
@@ -26,8 +27,14 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
         var byHttp = await app.HttpAsync("bob", "GET mentions?limit=1");
         var nextByHttp = await app.HttpAsync("bob", $"GET mentions?cursor={byHttp["next"]}");
 
-        Assert.Equal([("two", "@bob"), ("one", "@bob")], first.Found.Concat(second.Found).Select(found => (found.Room, found.Item.Text)));
-        Assert.Equal(["two", "one"], new[] { byHttp, nextByHttp }.Select(page => (string?)Assert.Single(page["found"]!.AsArray())!["room"]));
+        Assert.Equal(
+            [("two", "@bob"), ("one", "@bob")],
+            first.Found.Concat(second.Found).Select(found => (found.Room, found.Item.Text))
+        );
+        Assert.Equal(
+            ["two", "one"],
+            new[] { byHttp, nextByHttp }.Select(page => (string?)Assert.Single(page["found"]!.AsArray())!["room"])
+        );
         Assert.Equal((0, (JsonNode?)null), (second.Before, nextByHttp["next"]));
         Assert.Equal("ok", await app.HubAsync("bob", "mentions", "\"limit\":1"));
         Assert.Equal(3, (await _rooms.MentionsOfAsync("bob")).Messages.Count);
@@ -46,7 +53,11 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
     {
         await MentionAsync("erased", "dan", "eve");
         await MentionAsync("erased", "eve", "dan");
-        await Eventually.IsAsync("both are stored", () => CountAsync().GetAwaiter().GetResult() == 2, () => "they are not");
+        await Eventually.IsAsync(
+            "both are stored",
+            () => CountAsync().GetAwaiter().GetResult() == 2,
+            () => "they are not"
+        );
 
         await app.Get<IUserData>().EraseAsync("eve");
         await _rooms.JoinAsync("erased", "eve");
@@ -58,7 +69,9 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
         async Task<long> CountAsync()
         {
             var store = ((ChatHost)app.Get<IChatHost>()).Owners.Journal.Store;
-            var count = new StoreStatement($"SELECT count(*) FROM {new MentionTables(store).Mentions} WHERE room = 'room/erased'");
+            var count = new StoreStatement(
+                $"SELECT count(*) FROM {new MentionTables(store).Mentions} WHERE room = 'room/erased'"
+            );
             return (await new StoreReader(store).ReadAsync(count, row => row.GetInt64(0)))[0];
         }
     }
@@ -72,14 +85,19 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
 
     public sealed class App : PolicyApp
     {
-        private protected override void Register(IServiceCollection services) => services.AddSingleton<IRoomPolicy, OneRoomIsUnreadable>();
+        private protected override void Register(IServiceCollection services) =>
+            services.AddSingleton<IRoomPolicy, OneRoomIsUnreadable>();
     }
 
     private sealed class OneRoomIsUnreadable : IRoomPolicy
     {
         public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) => default;
 
-        public ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel) =>
-            new(room == "unreadable" && wish == RoomWish.Read ? "It is not for you." : null);
+        public ValueTask<string?> AuthorizeAsync(
+            ClaimsPrincipal user,
+            RoomWish wish,
+            string room,
+            CancellationToken cancel
+        ) => new(room == "unreadable" && wish == RoomWish.Read ? "It is not for you." : null);
     }
 }

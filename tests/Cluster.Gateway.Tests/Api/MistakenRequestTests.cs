@@ -24,7 +24,12 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
     [InlineData("PUT rooms/slip/data", "setData", "'room':'slip'", "'n':2")]
     [InlineData("POST rooms/slip/actions", "do", "'room':'slip'", "'act':'remove,ban','whom':'Slipper'")]
     [InlineData("POST rooms/slip-too", "create", "'room':'slip-too'", "'private':true")]
-    public async Task A_mistake_gets_the_same_rejection_by_every_transport(string route, string command, string address, string fields)
+    public async Task A_mistake_gets_the_same_rejection_by_every_transport(
+        string route,
+        string command,
+        string address,
+        string fields
+    )
     {
         var token = app.Token("Slipper");
         await Rooms.JoinAsync("slip", "Slipper");
@@ -35,7 +40,9 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
 
         var problem = await SendAsync(http, route, $"{{{fields}}}");
         var error = await socket.AskAsync(1, Json($"'cmd':'{command}',{address},{fields}"));
-        var thrown = await Assert.ThrowsAsync<HubException>(() => hub.InvokeAsync<object>("Command", command, Json($"{{{address},{fields}}}")));
+        var thrown = await Assert.ThrowsAsync<HubException>(() =>
+            hub.InvokeAsync<object>("Command", command, Json($"{{{address},{fields}}}"))
+        );
 
         Assert.Equal((400, "BadCommand"), ((int?)problem["status"], (string?)problem["code"]));
         Frames.Told(error, "err", "BadCommand", (string)problem["detail"]!);
@@ -80,7 +87,8 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
     public async Task A_page_may_begin_before_a_message_and_other_parameters_are_ignored()
     {
         await Rooms.JoinAsync("paged", "Pager");
-        for (var i = 0; i < 5; i++) await Rooms.PinMessageAsync("paged", "Pager", (await Rooms.SayAsync("paged", "Pager", "needle")).Seq);
+        for (var i = 0; i < 5; i++)
+            await Rooms.PinMessageAsync("paged", "Pager", (await Rooms.SayAsync("paged", "Pager", "needle")).Seq);
         using var http = app.Http(app.Token("Pager"));
         const string Query = "before=5&limit=2&limit=2&user=x&_=1&offset=0";
 
@@ -89,7 +97,10 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
         var found = await SendAsync(http, $"GET rooms/paged/search?text=needle&{Query}");
         var pinned = await SendAsync(http, $"GET rooms/paged/pins?{Query}");
 
-        Assert.Equal([3, 4, 1, 2], first["items"]!.AsArray().Concat(second["items"]!.AsArray()).Select(item => (int)item!["seq"]!));
+        Assert.Equal(
+            [3, 4, 1, 2],
+            first["items"]!.AsArray().Concat(second["items"]!.AsArray()).Select(item => (int)item!["seq"]!)
+        );
         Assert.Equal([4, 2], found["found"]!.AsArray().Select(hit => (int)hit!["item"]!["seq"]!));
         Assert.Equal([4, 2], pinned["found"]!.AsArray().Select(hit => (int)hit!["item"]!["seq"]!));
     }
@@ -103,18 +114,25 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
         using var http = app.Http(token);
         string[] commands =
         [
-            "'cmd':'join','room':'.'", "'cmd':'create','room':' .. '", "'cmd':'create','private':'.'",
-            "'cmd':'join','conference':'..'", "'cmd':'schedule','conference':'.'",
+            "'cmd':'join','room':'.'",
+            "'cmd':'create','room':' .. '",
+            "'cmd':'create','private':'.'",
+            "'cmd':'join','conference':'..'",
+            "'cmd':'schedule','conference':'.'",
         ];
 
-        foreach (var (i, command) in commands.Index()) Frames.Told(await socket.AskAsync(i + 1, Json(command)), "err", "BadRoomName", "'.'");
-        var thrown = await Assert.ThrowsAsync<HubException>(() => hub.InvokeAsync<object>("Command", "join", Json("{'room':'..'}")));
+        foreach (var (i, command) in commands.Index())
+            Frames.Told(await socket.AskAsync(i + 1, Json(command)), "err", "BadRoomName", "'.'");
+        var thrown = await Assert.ThrowsAsync<HubException>(() =>
+            hub.InvokeAsync<object>("Command", "join", Json("{'room':'..'}"))
+        );
         Assert.Contains("BadRoomName: ", thrown.Message, StringComparison.Ordinal);
         Assert.Equal("BadRoomName", (string?)(await SendAsync(http, "POST rooms/%20.", "{}"))["code"]);
         Assert.False((await Assert.ThrowsAsync<ChatRoomException>(() => Rooms.JoinAsync(".", "Dot"))).IsTransient);
         Assert.Equal("ok", (string?)(await socket.AskAsync(6, Json("'cmd':'join','room':'...'")))["op"]);
 
-        await app.Get<IChatHost>().ExecuteAsync(".", new JoinCommand("Founder"), new CommandIds().Next(), IRoomHost.Unordered);
+        await app.Get<IChatHost>()
+            .ExecuteAsync(".", new JoinCommand("Founder"), new CommandIds().Next(), IRoomHost.Unordered);
         Assert.Equal(2, (int?)(await socket.AskAsync(7, Json("'cmd':'join','room':'.'")))["seq"]);
         Assert.Equal(3, (int?)(await SendAsync(http, "POST rooms/%20./messages", "{'text':'a'}"))["seq"]);
     }
@@ -125,7 +143,12 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
         await Rooms.JoinAsync("nul", "Nul");
         await using var socket = await app.BrowserAsync(app.Token("Nul"));
 
-        Frames.Told(await socket.AskAsync(1, Json(@"'cmd':'members','room':'nul','limit':5,'behind':'a\u0000'")), "err", "BadCommand", "behind");
+        Frames.Told(
+            await socket.AskAsync(1, Json(@"'cmd':'members','room':'nul','limit':5,'behind':'a\u0000'")),
+            "err",
+            "BadCommand",
+            "behind"
+        );
         await Assert.ThrowsAsync<ArgumentException>("behind", () => Rooms.InvitedAsync("nul", "a\0"));
         await Assert.ThrowsAsync<ArgumentException>("after", () => Rooms.ListAsync("a\0"));
         await Assert.ThrowsAsync<ArgumentException>("after", () => Rooms.ListAsync("a\ud800"));
@@ -139,15 +162,19 @@ public sealed class MistakenRequestTests(TokenApp app) : IAsyncLifetime
         var asWritten = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
         var url = new Uri($"{http.BaseAddress}{route.Split(' ')[1]}", asWritten);
         using var request = new HttpRequestMessage(new HttpMethod(route.Split(' ')[0]), url);
-        if (body is not null) request.Content = new StringContent(Json(body), Encoding.UTF8, "application/json");
+        if (body is not null)
+            request.Content = new StringContent(Json(body), Encoding.UTF8, "application/json");
         using var response = await http.SendAsync(request);
         return JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
     }
 
     private async Task<HubConnection> HubAsync(string token)
     {
-        var hub = new HubConnectionBuilder().AddJsonProtocol(TokenApp.WithReflection)
-            .WithUrl(new Uri(app.Url(), "/hubs/rooms"), http => http.AccessTokenProvider = () => Task.FromResult<string?>(token))
+        var hub = new HubConnectionBuilder()
+            .AddJsonProtocol(TokenApp.WithReflection)
+            .WithUrl(new Uri(app.Url(), "/hubs/rooms"), http =>
+                http.AccessTokenProvider = () => Task.FromResult<string?>(token)
+            )
             .Build();
         await hub.StartAsync();
         return hub;

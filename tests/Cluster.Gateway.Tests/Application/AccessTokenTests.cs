@@ -23,7 +23,10 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
         var renewed = await tia.AskAsync(1, $"\"cmd\":\"renew\",\"accessToken\":\"{second}\"");
 
         Assert.Equal(("Tia", "two"), ((string?)tia.Welcome!["user"], (string?)tia.Welcome["node"]));
-        Assert.Equal([app.Url(0), app.Url(1)], tia.Welcome["hosts"]!.AsArray().Select(host => new Uri((string)host!["url"]!)));
+        Assert.Equal(
+            [app.Url(0), app.Url(1)],
+            tia.Welcome["hosts"]!.AsArray().Select(host => new Uri((string)host!["url"]!))
+        );
         Assert.InRange((long)tia.Welcome["expiresInMs"]!, 3_500_000, 3_600_000);
         Assert.InRange((long)renewed["expiresInMs"]!, 7_100_000, 7_200_000);
         Assert.Contains(app.Log, line => line.StartsWith("Request starting", StringComparison.Ordinal));
@@ -38,7 +41,12 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
         socket.Options.SetRequestHeader("Authorization", $"Bearer {app.Token("Paz")}");
         socket.Options.SetRequestHeader("Host", $"chat.example.com:{app.Url().Port}");
         await socket.ConnectAsync(new Uri($"ws://{app.Url().Authority}/ws"), default);
-        await socket.SendAsync("""{"op":"hello","v":1}"""u8.ToArray(), System.Net.WebSockets.WebSocketMessageType.Text, true, default);
+        await socket.SendAsync(
+            """{"op":"hello","v":1}"""u8.ToArray(),
+            System.Net.WebSockets.WebSocketMessageType.Text,
+            true,
+            default
+        );
 
         var buffer = new byte[4_096];
         var received = await socket.ReceiveAsync(buffer, default);
@@ -92,11 +100,14 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     public async Task The_client_library_outlives_its_tokens_on_one_connection()
     {
         var (issued, changes) = (0, new ConcurrentQueue<Client.ConnectionChange>());
-        await using var client = new Client.ClusterClient(new()
-        {
-            Hosts = [app.Url()],
-            AccessToken = _ => new(app.Token("Xan", TimeSpan.FromSeconds(Interlocked.Increment(ref issued) == 1 ? 6 : 2_000))),
-        });
+        await using var client = new Client.ClusterClient(
+            new()
+            {
+                Hosts = [app.Url()],
+                AccessToken = _ =>
+                    new(app.Token("Xan", TimeSpan.FromSeconds(Interlocked.Increment(ref issued) == 1 ? 6 : 2_000))),
+            }
+        );
         client.ConnectionChanged += changes.Enqueue;
         await client.ConnectAsync();
 
@@ -112,9 +123,14 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     [Fact]
     public async Task The_client_library_ends_with_a_reason_if_its_first_token_has_expired()
     {
-        await using var client = new Client.ClusterClient(new() { Hosts = [app.Url()], AccessToken = _ => new(TokenOf("expired", "Yan")!) });
+        await using var client = new Client.ClusterClient(
+            new() { Hosts = [app.Url()], AccessToken = _ => new(TokenOf("expired", "Yan")!) }
+        );
 
-        Assert.Equal("NoUser", (await Assert.ThrowsAsync<Client.ClusterClientException>(() => client.ConnectAsync())).Code);
+        Assert.Equal(
+            "NoUser",
+            (await Assert.ThrowsAsync<Client.ClusterClientException>(() => client.ConnectAsync())).Code
+        );
     }
 
     [Theory]
@@ -126,20 +142,27 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     {
         var mapped = new Claim("http://schemas.microsoft.com/identity/claims/objectidentifier", "a-1");
         mapped.Properties["http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName"] = "oid";
-        var identity = new ClaimsIdentity([new(ClaimTypes.Name, "ann"), new(ClaimTypes.NameIdentifier, "17"), new("name", "Ann Lee"), mapped], "test");
+        var identity = new ClaimsIdentity(
+            [new(ClaimTypes.Name, "ann"), new(ClaimTypes.NameIdentifier, "17"), new("name", "Ann Lee"), mapped],
+            "test"
+        );
 
-        var credentials = Credentials.Of(new Microsoft.AspNetCore.Http.DefaultHttpContext { User = new(identity) }, new() { UserIdClaim = claim });
+        var credentials = Credentials.Of(
+            new Microsoft.AspNetCore.Http.DefaultHttpContext { User = new(identity) },
+            new() { UserIdClaim = claim }
+        );
 
         Assert.Equal((user, displayName), (credentials.User, credentials.DisplayName));
     }
 
-    private string? TokenOf(string kind, string user) => kind switch
-    {
-        "foreign" => "eyJhbGciOiJub25lIn0.e30.",
-        "expired" => app.Token(user, TimeSpan.FromSeconds(-5)),
-        "locked" => app.Token(user, null, new Claim(ClaimTypes.Role, "locked")),
-        "nameless" => app.Token(new string('x', 65)),
-        "other" => app.Token("Mallory"),
-        _ => null,
-    };
+    private string? TokenOf(string kind, string user) =>
+        kind switch
+        {
+            "foreign" => "eyJhbGciOiJub25lIn0.e30.",
+            "expired" => app.Token(user, TimeSpan.FromSeconds(-5)),
+            "locked" => app.Token(user, null, new Claim(ClaimTypes.Role, "locked")),
+            "nameless" => app.Token(new string('x', 65)),
+            "other" => app.Token("Mallory"),
+            _ => null,
+        };
 }

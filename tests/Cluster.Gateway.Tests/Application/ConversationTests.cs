@@ -31,7 +31,10 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         var history = await Rooms.HistoryAsync(RoomName.Direct("Opener", "Opened"));
         Assert.Equal([RoomEntryKind.Created, RoomEntryKind.Said], history.Select(entry => entry.Kind));
         Assert.Equal(1, Assert.Single(await Rooms.RoomsOfAsync("Opened")).Unread);
-        Assert.Equal(RoomRefusal.NotInRoom, (await Rooms.SayAsync(RoomName.Direct("Opener", "Unopened"), "Opened", "hello")).Refusal);
+        Assert.Equal(
+            RoomRefusal.NotInRoom,
+            (await Rooms.SayAsync(RoomName.Direct("Opener", "Unopened"), "Opened", "hello")).Refusal
+        );
     }
 
     [Fact]
@@ -48,7 +51,9 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
 
         var room = RoomName.Direct("Uploader", "Downloader");
         Assert.Equal("abc"u8.ToArray(), await Rooms.DownloadAsync(room, id));
-        await Assert.ThrowsAsync<ChatRoomException>(() => Rooms.UploadAsync(room, "Bystander", "b.txt", "abc"u8.ToArray()));
+        await Assert.ThrowsAsync<ChatRoomException>(() =>
+            Rooms.UploadAsync(room, "Bystander", "b.txt", "abc"u8.ToArray())
+        );
     }
 
     [Fact]
@@ -70,9 +75,13 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         await reader.NextAsync("items");
         Assert.All(
             await Task.WhenAll(
-                Rooms.EditAsync(room, "Typist", said.Seq, "rude"), Rooms.ReactAsync(room, "Typist", said.Seq, "👎"),
-                Rooms.PinMessageAsync(room, "Typist", said.Seq), Rooms.SetDataAsync(room, "Typist", "rude", data: null)),
-            reply => Assert.Equal(RoomRefusal.Blocked, reply.Refusal));
+                Rooms.EditAsync(room, "Typist", said.Seq, "rude"),
+                Rooms.ReactAsync(room, "Typist", said.Seq, "👎"),
+                Rooms.PinMessageAsync(room, "Typist", said.Seq),
+                Rooms.SetDataAsync(room, "Typist", "rude", data: null)
+            ),
+            reply => Assert.Equal(RoomRefusal.Blocked, reply.Refusal)
+        );
         await Rooms.BlockAsync("Quiet", "Typist", isOff: true);
         await Rooms.TypingAsync(room, "Typist");
         await NextAsync(reader, "typing");
@@ -92,7 +101,8 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
 
         await laptop.NextAsync("rooms");
         Assert.Single(await Rooms.RoomsOfAsync("Hider"));
-        foreach (var text in (string[])["two", "three"]) await Rooms.SayAsync(room, "Writer", text);
+        foreach (var text in (string[])["two", "three"])
+            await Rooms.SayAsync(room, "Writer", text);
         await laptop.SendAsync("""{"op":"cmd","id":1,"cmd":"rooms"}""");
         await laptop.NextAsync("ok");
     }
@@ -106,7 +116,10 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         await Rooms.LeaveAsync(room, "Joiner");
         await using var phone = await OnlineAsync("Joiner");
         await using var laptop = await app.BrowserAsync(
-            app.Token("Joiner"), node: 1, """{"op":"hello","v":1,"rooms":[{"direct":"Joined","after":1}]}""");
+            app.Token("Joiner"),
+            node: 1,
+            """{"op":"hello","v":1,"rooms":[{"direct":"Joined","after":1}]}"""
+        );
         await NextAsync(laptop, "items");
         Assert.Empty(await Rooms.RoomsOfAsync("Joiner"));
 
@@ -145,7 +158,10 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         Assert.Single((await AskAsync(invitee, """ "cmd":"rooms" """))["rooms"]!.AsArray());
 
         await Rooms.BlockAsync("Summoned", "Summoner");
-        var promoted = await host.AskAsync(++_id, """ "cmd":"do","conference":"summons","act":"host","whom":"Summoned" """);
+        var promoted = await host.AskAsync(
+            ++_id,
+            """ "cmd":"do","conference":"summons","act":"host","whom":"Summoned" """
+        );
 
         Assert.Empty((await AskAsync(invitee, """ "cmd":"rooms" """))["rooms"]!.AsArray());
         Assert.Equal("Blocked", (string?)promoted["code"]);
@@ -154,7 +170,8 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
     [Fact]
     public async Task The_key_of_an_edited_message_swallows_no_request()
     {
-        using HttpClient one = app.Http(app.Token("Editor")), two = app.Http(app.Token("Editor"), node: 1);
+        using HttpClient one = app.Http(app.Token("Editor")),
+            two = app.Http(app.Token("Editor"), node: 1);
         await Rooms.JoinAsync("edited keys", "Editor");
         Assert.Equal("200 2", await PostAsync(one, "rooms/edited keys/messages", """{"text":"one"}""", key: "e"));
 
@@ -162,8 +179,14 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
 
         foreach (var http in (HttpClient[])[one, two])
         {
-            Assert.Equal("422 IdUsed", await PostAsync(http, "rooms/edited keys/messages", """{"text":"two"}""", key: "e"));
-            Assert.Equal("422 IdUsed", await PostAsync(http, "rooms/edited keys/messages", """{"text":"spam"}""", key: "e"));
+            Assert.Equal(
+                "422 IdUsed",
+                await PostAsync(http, "rooms/edited keys/messages", """{"text":"two"}""", key: "e")
+            );
+            Assert.Equal(
+                "422 IdUsed",
+                await PostAsync(http, "rooms/edited keys/messages", """{"text":"spam"}""", key: "e")
+            );
             Assert.Equal("422 IdUsed", await PostAsync(http, "rooms/edited keys", """{"title":"A"}""", key: "e"));
         }
     }
@@ -177,7 +200,11 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         await first.AskAsync(1, Say);
         await Rooms.DeleteAsync("deleted ids", "Retrier", 2);
 
-        await using var again = await app.BrowserAsync(app.Token("Retrier"), node: 1, $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}""");
+        await using var again = await app.BrowserAsync(
+            app.Token("Retrier"),
+            node: 1,
+            $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}"""
+        );
 
         Assert.Equal(2, (long?)(await again.AskAsync(1, Say))["seq"]);
         Assert.Equal("IdUsed", (string?)(await again.AskAsync(1, """ "cmd":"leave","room":"deleted ids" """))["code"]);
@@ -185,7 +212,10 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
 
     private static async Task<string> PostAsync(HttpClient http, string route, string body, string key)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, route) { Content = new StringContent(body, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, route)
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Add("Idempotency-Key", key);
         using var response = await http.SendAsync(request);
         var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
@@ -199,7 +229,8 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
         {
             var frame = await client.NextAsync();
             Assert.NotNull(frame);
-            if ((string?)frame["op"] == op) return frame;
+            if ((string?)frame["op"] == op)
+                return frame;
         }
     }
 
@@ -215,7 +246,10 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
     {
         var client = await app.BrowserAsync(app.Token(user), node);
         await Eventually.IsAsync(
-            $"{user} is online", () => app.Get<IPresence>().OnlineAsync([user]).GetAwaiter().GetResult().Count == 1, () => "offline");
+            $"{user} is online",
+            () => app.Get<IPresence>().OnlineAsync([user]).GetAwaiter().GetResult().Count == 1,
+            () => "offline"
+        );
         return client;
     }
 }

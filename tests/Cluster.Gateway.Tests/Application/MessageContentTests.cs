@@ -17,14 +17,21 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
         await ana.AskAsync(1, """ "cmd":"create","room":"cards","type":"support","data":{"ticket":4} """);
         await ben.AskAsync(1, """ "cmd":"join","room":"cards" """);
 
-        await ana.AskAsync(2, """ "cmd":"say","room":"cards","text":"Order","type":"order","data":{ "total": 1.50 } """);
+        await ana.AskAsync(
+            2,
+            """ "cmd":"say","room":"cards","text":"Order","type":"order","data":{ "total": 1.50 } """
+        );
         await app.Get<IChatRooms>().PostSystemMessageAsync("cards", new("Shipped"));
 
         var items = new List<JsonNode>();
-        while (items.Count < 2) items.AddRange((await ben.NextAsync("items"))["items"]!.AsArray()!);
+        while (items.Count < 2)
+            items.AddRange((await ben.NextAsync("items"))["items"]!.AsArray()!);
         Assert.Equal(("order", """{"total":1.50}"""), ((string?)items[0]["type"], items[0]["data"]!.ToJsonString()));
         Assert.Equal(("", true), ((string?)items[1]["user"], (bool?)items[1]["system"]));
-        Assert.Equal("""{"ticket":4}""", (await ben.AskAsync(2, """ "cmd":"info","room":"cards" """))["data"]!.ToJsonString());
+        Assert.Equal(
+            """{"ticket":4}""",
+            (await ben.AskAsync(2, """ "cmd":"info","room":"cards" """))["data"]!.ToJsonString()
+        );
     }
 
     [Fact]
@@ -36,7 +43,10 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
         var program = await rooms.UploadAsync("attachments", "Attacher", "bin/spam.exe", new byte[3]);
         await using var client = await app.BrowserAsync(app.Token("Attacher"), node: 1);
 
-        var both = await client.AskAsync(1, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}","{program.Id}"] """);
+        var both = await client.AskAsync(
+            1,
+            $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}","{program.Id}"] """
+        );
         var one = await client.AskAsync(2, $""" "cmd":"say","room":"attachments","text":"","files":["{plan.Id}"] """);
 
         Frames.Told(both, "err", "Filtered", "No spam.exe of 3 bytes.");
@@ -53,11 +63,15 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
         await using var cat = await app.BrowserAsync(app.Token("Cat"));
         await cat.AskAsync(1, """ "cmd":"join","room":"strict" """);
 
-        var rejected = await cat.AskAsync(2, $"\"cmd\":\"say\",\"room\":\"strict\",{fields.Replace("DEEP", new string('[', depth) + new string(']', depth))}");
+        var rejected = await cat.AskAsync(
+            2,
+            $"\"cmd\":\"say\",\"room\":\"strict\",{fields.Replace("DEEP", new string('[', depth) + new string(']', depth))}"
+        );
         var next = await cat.AskAsync(3, """ "prev":2,"cmd":"say","room":"strict","text":"fine" """);
 
         Assert.Equal((code, false, "ok"), ((string?)rejected["code"], (bool)rejected["retry"]!, (string?)next["op"]));
-        if (code == "Filtered") Assert.Equal("No spam, Cat.", (string?)rejected["message"]);
+        if (code == "Filtered")
+            Assert.Equal("No spam, Cat.", (string?)rejected["message"]);
     }
 
     [Fact]
@@ -68,9 +82,16 @@ public sealed class MessageContentTests(TokenApp app) : IAsyncLifetime
         await dan.AskAsync(1, """ "cmd":"join","room":"stamps" """);
         var first = await dan.AskAsync(2, Say);
 
-        await using var again = await app.BrowserAsync(app.Token("Dan"), node: 1, $$"""{"op":"hello","v":1,"token":"{{dan.Token}}"}""");
+        await using var again = await app.BrowserAsync(
+            app.Token("Dan"),
+            node: 1,
+            $$"""{"op":"hello","v":1,"token":"{{dan.Token}}"}"""
+        );
 
         Assert.Equal(first.ToJsonString(), (await again.AskAsync(2, Say)).ToJsonString());
-        Assert.Equal("IdUsed", (string?)(await again.AskAsync(2, """ "cmd":"say","room":"stamps","text":"other" """))["code"]);
+        Assert.Equal(
+            "IdUsed",
+            (string?)(await again.AskAsync(2, """ "cmd":"say","room":"stamps","text":"other" """))["code"]
+        );
     }
 }

@@ -34,12 +34,17 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     private readonly ConcurrentDictionary<string, string> _testOfUser = [];
     private readonly Lazy<Task> _started;
 
-    public TokenApp() => _started = new(async () =>
-    {
-        await AddNodeAsync("one");
-        await AddNodeAsync("two");
-        await Eventually.IsAsync("both nodes serve", () => _nodes.All(IsServing), () => string.Join('\n', Log.TakeLast(20)));
-    });
+    public TokenApp() =>
+        _started = new(async () =>
+        {
+            await AddNodeAsync("one");
+            await AddNodeAsync("two");
+            await Eventually.IsAsync(
+                "both nodes serve",
+                () => _nodes.All(IsServing),
+                () => string.Join('\n', Log.TakeLast(20))
+            );
+        });
 
     internal ConcurrentQueue<string> Log { get; } = [];
 
@@ -57,24 +62,45 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     internal string Token(string user, TimeSpan? lasts = null, params Claim[] more)
     {
         if (TestContext.Current.TestMethod?.MethodName is { } test)
-            Assert.True(_testOfUser.GetOrAdd(user, test) == test, $"The user {user} belongs to the test {_testOfUser[user]}. Choose another name.");
-        var principal = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, user), .. more], "test"));
-        var properties = new AuthenticationProperties { ExpiresUtc = DateTimeOffset.UtcNow + (lasts ?? TimeSpan.FromHours(1)) };
+            Assert.True(
+                _testOfUser.GetOrAdd(user, test) == test,
+                $"The user {user} belongs to the test {_testOfUser[user]}. Choose another name."
+            );
+        var principal = new ClaimsPrincipal(
+            new ClaimsIdentity([new(ClaimTypes.NameIdentifier, user), .. more], "test")
+        );
+        var properties = new AuthenticationProperties
+        {
+            ExpiresUtc = DateTimeOffset.UtcNow + (lasts ?? TimeSpan.FromHours(1)),
+        };
         var scheme = BearerTokenDefaults.AuthenticationScheme;
-        return Get<IOptionsMonitor<BearerTokenOptions>>().Get(scheme).BearerTokenProtector.Protect(new(principal, properties, scheme));
+        return Get<IOptionsMonitor<BearerTokenOptions>>()
+            .Get(scheme)
+            .BearerTokenProtector.Protect(new(principal, properties, scheme));
     }
 
-    internal HttpClient Http(string? token, int node = 0) => new()
-    {
-        BaseAddress = new Uri(Url(node), "/api/chat/"),
-        DefaultRequestHeaders = { Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token) },
-    };
+    internal HttpClient Http(string? token, int node = 0) =>
+        new()
+        {
+            BaseAddress = new Uri(Url(node), "/api/chat/"),
+            DefaultRequestHeaders =
+            {
+                Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token),
+            },
+        };
 
     /// <summary>Connects as a browser does, and says hello.</summary>
     internal async Task<RawClient> BrowserAsync(string? token, int node = 0, string hello = """{"op":"hello","v":1}""")
     {
-        string[] protocols = token is null ? [] : ["actorcluster.v1", $"actorcluster.bearer.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes(token))}"];
-        var client = await RawClient.OpenAsync(Url(node), user: null, origin: Url().GetLeftPart(UriPartial.Authority), protocols: protocols);
+        string[] protocols = token is null
+            ? []
+            : ["actorcluster.v1", $"actorcluster.bearer.{Base64Url.EncodeToString(Encoding.UTF8.GetBytes(token))}"];
+        var client = await RawClient.OpenAsync(
+            Url(node),
+            user: null,
+            origin: Url().GetLeftPart(UriPartial.Authority),
+            protocols: protocols
+        );
         await client.SendAsync(hello);
         client.Welcome = await client.NextAsync();
         return client;
@@ -92,22 +118,27 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
 
     ILogger ILoggerProvider.CreateLogger(string categoryName) => this;
 
-    void IDisposable.Dispose()
-    {
-    }
+    void IDisposable.Dispose() { }
 
     IDisposable? ILogger.BeginScope<TState>(TState state) => null;
 
     bool ILogger.IsEnabled(LogLevel logLevel) => true;
 
-    void ILogger.Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-        Log.Enqueue($"{formatter(state, exception)} {exception}");
+    void ILogger.Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    ) => Log.Enqueue($"{formatter(state, exception)} {exception}");
 
     /// <summary>Applications have it by default; the projects of this repository do not.</summary>
-    internal static void WithReflection(JsonHubProtocolOptions json) => json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
+    internal static void WithReflection(JsonHubProtocolOptions json) =>
+        json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
 
     private static bool IsServing(WebApplication node) =>
-        node.Services.GetRequiredService<IGatewayNode>().Readiness.IsReady && node.Services.GetRequiredService<IChatHost>().Nodes.Length == 2;
+        node.Services.GetRequiredService<IGatewayNode>().Readiness.IsReady
+        && node.Services.GetRequiredService<IChatHost>().Nodes.Length == 2;
 
     private async Task AddNodeAsync(string name)
     {
@@ -118,19 +149,36 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
         builder.Services.AddAuthentication().AddBearerToken();
         builder.Services.AddAuthorization();
         builder.Services.AddDataProtection().PersistKeysToCluster();
-        builder.Services.AddClusterGateway().AddScoped<IUserDirectory, People>().AddSingleton<IMessageFilter>(new NoSpam(Held.Task));
-        builder.Services.AddSignalR().AddMessagePackProtocol().AddJsonProtocol(WithReflection)
+        builder
+            .Services.AddClusterGateway()
+            .AddScoped<IUserDirectory, People>()
+            .AddSingleton<IMessageFilter>(new NoSpam(Held.Task));
+        builder
+            .Services.AddSignalR()
+            .AddMessagePackProtocol()
+            .AddJsonProtocol(WithReflection)
             .AddHubOptions<OwnHub>(hub => hub.AddClusterPresence());
-        builder.Services.AddAkka("collab", akka => akka
-            .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
-            {
-                (options.Secret, options.Data, options.Store.Sqlite) = ("only for tests", home, _folder.At("cluster.db"));
-                (options.Node.Name, options.Limits.FilterTimeout) = (name, TimeSpan.FromSeconds(30));
-            })
-            .WithPresence().WithChatRooms().WithConferences());
+        builder.Services.AddAkka("collab", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
+                {
+                    (options.Secret, options.Data, options.Store.Sqlite) = (
+                        "only for tests",
+                        home,
+                        _folder.At("cluster.db")
+                    );
+                    (options.Node.Name, options.Limits.FilterTimeout) = (name, TimeSpan.FromSeconds(30));
+                })
+                .WithPresence()
+                .WithChatRooms()
+                .WithConferences()
+        );
         var app = builder.Build();
-        app.MapClusterGateway("/ws").RequireAuthorization(policy => policy.RequireAssertion(asked =>
-            asked.User.Identity?.IsAuthenticated == true && !asked.User.IsInRole("locked")));
+        app.MapClusterGateway("/ws")
+            .RequireAuthorization(policy =>
+                policy.RequireAssertion(asked =>
+                    asked.User.Identity?.IsAuthenticated == true && !asked.User.IsInRole("locked")
+                )
+            );
         app.MapClusterApi();
         app.MapClusterHub();
         app.MapHub<OwnHub>("/hubs/own");
@@ -143,23 +191,33 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
 
     private sealed class OwnHub : Hub
     {
-        public override Task OnConnectedAsync() => Context.UserIdentifier == "Unwanted" ? throw new HubException("Go away.") : Task.CompletedTask;
+        public override Task OnConnectedAsync() =>
+            Context.UserIdentifier == "Unwanted" ? throw new HubException("Go away.") : Task.CompletedTask;
     }
 
     private sealed class People : IUserDirectory
     {
-        public ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) => name switch
-        {
-            "outage" => throw new InvalidOperationException("The directory is down."),
-            "nobody" or "Deleted" => new((string?)null),
-            _ when DeletedAccounts.ContainsKey(name) => new((string?)null),
-            _ => new(char.ToUpperInvariant(name[0]) + name[1..]),
-        };
+        public ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel) =>
+            name switch
+            {
+                "outage" => throw new InvalidOperationException("The directory is down."),
+                "nobody" or "Deleted" => new((string?)null),
+                _ when DeletedAccounts.ContainsKey(name) => new((string?)null),
+                _ => new(char.ToUpperInvariant(name[0]) + name[1..]),
+            };
 
-        public ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel) =>
-            new(ids.Contains("Boss") ? [new("Boss", "The Boss") { AvatarUrl = "/boss.png" }] : []);
+        public ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
+            ClaimsPrincipal caller,
+            IReadOnlyList<string> ids,
+            CancellationToken cancel
+        ) => new(ids.Contains("Boss") ? [new("Boss", "The Boss") { AvatarUrl = "/boss.png" }] : []);
 
-        public ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel) =>
+        public ValueTask<IReadOnlyList<UserProfile>> SearchAsync(
+            ClaimsPrincipal caller,
+            string text,
+            int limit,
+            CancellationToken cancel
+        ) =>
             new([.. Enumerable.Range(1, 100).Select(number => new UserProfile($"{text}{number}", $"{text} {number}"))]);
     }
 
@@ -167,16 +225,22 @@ public sealed class TokenApp : IAsyncDisposable, ILoggerProvider, ILogger
     {
         public async ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel)
         {
-            if (message.Text == "hold") await held.WaitAsync(cancel);
+            if (message.Text == "hold")
+                await held.WaitAsync(cancel);
             return Decide(message);
         }
 
-        private static FilterResult Decide(OutgoingMessage message) => message.Text switch
-        {
-            "spam" => FilterResult.Reject($"No spam, {message.Principal?.FindFirstValue(ClaimTypes.NameIdentifier)}."),
-            "stamp" => FilterResult.Rewrite($"stamp {Guid.NewGuid()}"),
-            _ when message.Attachments is [.., { Name: "spam.exe" } file] => FilterResult.Reject($"No {file.Name} of {file.Bytes} bytes."),
-            _ => FilterResult.Pass,
-        };
+        private static FilterResult Decide(OutgoingMessage message) =>
+            message.Text switch
+            {
+                "spam" => FilterResult.Reject(
+                    $"No spam, {message.Principal?.FindFirstValue(ClaimTypes.NameIdentifier)}."
+                ),
+                "stamp" => FilterResult.Rewrite($"stamp {Guid.NewGuid()}"),
+                _ when message.Attachments is [.., { Name: "spam.exe" } file] => FilterResult.Reject(
+                    $"No {file.Name} of {file.Bytes} bytes."
+                ),
+                _ => FilterResult.Pass,
+            };
     }
 }

@@ -24,14 +24,28 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await lena.AskAsync(5, """ "cmd":"join","room":"yard" """);
         await lena.AskAsync(6, """ "cmd":"do","room":"yard","act":"ban","whom":"omar" """);
 
-        Assert.Contains("call me", (await omar.AskAsync(1, """ "cmd":"history","direct":"Lena","after":0,"limit":5 """)).ToJsonString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "call me",
+            (await omar.AskAsync(1, """ "cmd":"history","direct":"Lena","after":0,"limit":5 """)).ToJsonString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal("ok", (string?)(await omar.AskAsync(2, """ "cmd":"join","private":"lenas" """))["op"]);
         Assert.Equal("Removed", (string?)(await omar.AskAsync(3, """ "cmd":"join","room":"yard" """))["code"]);
-        await using var again = await app.BrowserAsync(app.Token("Lena"), node: 1, """{"op":"hello","v":1,"rooms":[{"direct":"omar","after":1}]}""");
+        await using var again = await app.BrowserAsync(
+            app.Token("Lena"),
+            node: 1,
+            """{"op":"hello","v":1,"rooms":[{"direct":"omar","after":1}]}"""
+        );
         Assert.Equal("omar", (string?)(await again.NextAsync("items"))["direct"]);
         var (id, presence) = (7, new JsonObject());
         await Eventually.IsAsync(
-            "Omar is online", async () => $"{(presence = await lena.AskAsync(id++, """ "cmd":"presence","users":["omar","nobody"] """))["online"]}".Contains("Omar"), () => $"{presence}");
+            "Omar is online",
+            async () =>
+                $"{(presence = await lena.AskAsync(id++, """ "cmd":"presence","users":["omar","nobody"] """))["online"]}".Contains(
+                    "Omar"
+                ),
+            () => $"{presence}"
+        );
         Assert.Equal("""["nobody"]""", presence["unknown"]!.ToJsonString());
     }
 
@@ -57,7 +71,10 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await app.Get<IChatRooms>().JoinAsync("open", "Gil");
         await app.Get<IChatRooms>().SayAsync("open", "Gil", "hello");
 
-        await using var gil = await app.BrowserAsync(app.Token("Gil"), hello: """{"op":"hello","v":1,"rooms":[{"direct":"outage","after":1},{"room":"open","after":1}]}""");
+        await using var gil = await app.BrowserAsync(
+            app.Token("Gil"),
+            hello: """{"op":"hello","v":1,"rooms":[{"direct":"outage","after":1},{"room":"open","after":1}]}"""
+        );
 
         Assert.Equal("open", (string?)(await gil.NextAsync("items"))["room"]);
     }
@@ -69,7 +86,10 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await using var ida = await app.BrowserAsync(app.Token("Ida"));
 
         Assert.Equal("ok", (string?)(await ida.AskAsync(1, """ "cmd":"join","direct":"Deleted" """))["op"]);
-        Assert.Equal("UnknownUser", (string?)(await ida.AskAsync(2, """ "cmd":"say","direct":"Deleted","text":"hello?" """))["code"]);
+        Assert.Equal(
+            "UnknownUser",
+            (string?)(await ida.AskAsync(2, """ "cmd":"say","direct":"Deleted","text":"hello?" """))["code"]
+        );
     }
 
     [Fact]
@@ -123,7 +143,8 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await Eventually.IsAsync(
             "her name is stored",
             async () => $"{await vera.AskAsync(id++, """ "cmd":"users","users":["Ulla"] """)}".Contains("Ulla Berg"),
-            () => "it is not");
+            () => "it is not"
+        );
     }
 
     [Fact]
@@ -137,7 +158,11 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         await using var renamed = await app.BrowserAsync(app.Token("Renamed", null, new Claim("name", "Rita New")));
 
         Assert.Equal("""["Renamed"]""", (await asker.NextAsync("profiles"))["users"]!.ToJsonString());
-        Assert.Equal("Rita New", (string?)(await asker.AskAsync(2, """ "cmd":"users","users":["Renamed"] """))["profiles"]![0]!["displayName"]);
+        Assert.Equal(
+            "Rita New",
+            (string?)
+                (await asker.AskAsync(2, """ "cmd":"users","users":["Renamed"] """))["profiles"]![0]!["displayName"]
+        );
         await other.SendAsync("""{"op":"cmd","id":2,"cmd":"ping"}""");
         await other.NextAsync("ok");
     }
@@ -151,7 +176,10 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
         var described = await kay.AskAsync(1, """ "cmd":"users","users":["jon","Boss","Kay","nobody"] """);
         var found = await kay.AskAsync(2, """ "cmd":"users","text":" Jo ","limit":2 """);
 
-        Assert.Equal(["The Boss", "<b>Jon</b> Doe"], described["profiles"]!.AsArray().Select(profile => (string?)profile!["displayName"]));
+        Assert.Equal(
+            ["The Boss", "<b>Jon</b> Doe"],
+            described["profiles"]!.AsArray().Select(profile => (string?)profile!["displayName"])
+        );
         Assert.Equal(["Jo1", "Jo2"], found["profiles"]!.AsArray().Select(profile => (string?)profile!["user"]));
     }
 }

@@ -98,14 +98,20 @@ public sealed class EffectTests(EffectTests.App app) : IClassFixture<EffectTests
     {
         internal ConcurrentDictionary<string, RoomWish[]> Denied { get; } = [];
 
-        private protected override void Register(IServiceCollection services) => services.AddSingleton<IRoomPolicy>(new Denying(Denied));
+        private protected override void Register(IServiceCollection services) =>
+            services.AddSingleton<IRoomPolicy>(new Denying(Denied));
 
-        private protected override void SetLimits(LimitOptions limits) => limits.PolicyTimeout = TimeSpan.FromSeconds(30);
+        private protected override void SetLimits(LimitOptions limits) =>
+            limits.PolicyTimeout = TimeSpan.FromSeconds(30);
     }
 
     private sealed class Denying(ConcurrentDictionary<string, RoomWish[]> denied) : RoomPolicy
     {
-        public override ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel) =>
-            new(denied.GetValueOrDefault(user.Identity!.Name!, []).Contains(wish) ? $"No {wish}." : null);
+        public override ValueTask<string?> AuthorizeAsync(
+            ClaimsPrincipal user,
+            RoomWish wish,
+            string room,
+            CancellationToken cancel
+        ) => new(denied.GetValueOrDefault(user.Identity!.Name!, []).Contains(wish) ? $"No {wish}." : null);
     }
 }

@@ -29,32 +29,44 @@ public abstract class PolicyApp : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { EnvironmentName = Environments.Development });
+        var builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions { EnvironmentName = Environments.Development }
+        );
         builder.WebHost.UseUrls($"http://127.0.0.1:{TestPorts.Next()}");
         builder.Logging.ClearProviders();
         builder.Services.AddClusterGateway(gateway => gateway.ListsPublicRooms = gateway.AllowsGuests = true);
         builder.Services.AddSignalR().AddJsonProtocol(TokenApp.WithReflection);
-        builder.Services.AddAkka("collab", akka => akka
-            .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
-            {
-                options.Secret = "only for tests";
-                options.Data = _folder.At("node");
-                options.Store.Sqlite = _folder.At("cluster.db");
-                SetLimits(options.Limits);
-            })
-            .WithPresence().WithChatRooms().WithConferences());
+        builder.Services.AddAkka("collab", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
+                {
+                    options.Secret = "only for tests";
+                    options.Data = _folder.At("node");
+                    options.Store.Sqlite = _folder.At("cluster.db");
+                    SetLimits(options.Limits);
+                })
+                .WithPresence()
+                .WithChatRooms()
+                .WithConferences()
+        );
         Register(builder.Services);
         _app = builder.Build();
-        _app.Use((context, next) =>
-        {
-            if ($"{context.Request.Query["user"]}{context.Request.Headers["X-User"]}" is { Length: > 0 } user) context.User = PrincipalOf(user);
-            return next(context);
-        });
+        _app.Use(
+            (context, next) =>
+            {
+                if ($"{context.Request.Query["user"]}{context.Request.Headers["X-User"]}" is { Length: > 0 } user)
+                    context.User = PrincipalOf(user);
+                return next(context);
+            }
+        );
         _app.MapClusterGateway("/ws");
         _app.MapClusterApi();
         _app.MapClusterHub();
         await _app.StartAsync();
-        await Eventually.IsAsync("the node is ready", () => Get<IGatewayNode>().Readiness.IsReady, () => $"{Get<IGatewayNode>().Readiness}");
+        await Eventually.IsAsync(
+            "the node is ready",
+            () => Get<IGatewayNode>().Readiness.IsReady,
+            () => $"{Get<IGatewayNode>().Readiness}"
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -75,16 +87,22 @@ public abstract class PolicyApp : IAsyncLifetime
         var parts = request.Split(' ');
         using var sent = new HttpRequestMessage(new HttpMethod(parts[0]), new Uri(Url, $"/api/chat/{parts[1]}"));
         sent.Headers.Add("X-User", user);
-        if (key is not null) sent.Headers.Add("Idempotency-Key", key);
-        if (parts[0] == "POST") body ??= "{}";
-        if (body is not null) sent.Content = new StringContent(body, Encoding.UTF8, new MediaTypeHeaderValue("application/json"));
+        if (key is not null)
+            sent.Headers.Add("Idempotency-Key", key);
+        if (parts[0] == "POST")
+            body ??= "{}";
+        if (body is not null)
+            sent.Content = new StringContent(body, Encoding.UTF8, new MediaTypeHeaderValue("application/json"));
         using var answer = await http.SendAsync(sent);
         var text = await answer.Content.ReadAsStringAsync();
-        return text.Length > 0 ? JsonNode.Parse(text)! : answer.IsSuccessStatusCode ? new JsonObject() : new JsonObject { ["code"] = $"{answer.StatusCode}" };
+        return text.Length > 0 ? JsonNode.Parse(text)!
+            : answer.IsSuccessStatusCode ? new JsonObject()
+            : new JsonObject { ["code"] = $"{answer.StatusCode}" };
     }
 
     /// <summary>The error code of an HTTP request, or <c>ok</c>.</summary>
-    internal async Task<string> CodeAsync(string user, string request, string? body = null) => CodeOf(await HttpAsync(user, request, body));
+    internal async Task<string> CodeAsync(string user, string request, string? body = null) =>
+        CodeOf(await HttpAsync(user, request, body));
 
     /// <summary>The outcome of a command on a new WebSocket, as <see cref="CodeAsync"/> has it.</summary>
     internal async Task<string> SocketAsync(string user, string command, string fields)
@@ -114,9 +132,7 @@ public abstract class PolicyApp : IAsyncLifetime
 
     private protected abstract void Register(IServiceCollection services);
 
-    private protected virtual void SetLimits(LimitOptions limits)
-    {
-    }
+    private protected virtual void SetLimits(LimitOptions limits) { }
 
     private static string CodeOf(JsonNode answer) =>
         (string?)answer["code"] is { } code ? code + ((bool?)answer["retry"] == true ? " (retry)" : "") : "ok";
@@ -125,7 +141,11 @@ public abstract class PolicyApp : IAsyncLifetime
     {
         var parts = user.Split('/');
         Claim[] claims =
-            [new(ClaimTypes.Name, parts[0]), new("tenant", parts[0].Split('.')[0]), .. parts[1..].Select(role => new Claim(ClaimTypes.Role, role))];
+        [
+            new(ClaimTypes.Name, parts[0]),
+            new("tenant", parts[0].Split('.')[0]),
+            .. parts[1..].Select(role => new Claim(ClaimTypes.Role, role)),
+        ];
         return new ClaimsPrincipal(new ClaimsIdentity(claims, "test"));
     }
 }

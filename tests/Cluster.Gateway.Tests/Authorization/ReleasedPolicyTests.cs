@@ -29,8 +29,14 @@ public sealed class ReleasedPolicyTests(ReleasedPolicyTests.App app) : IClassFix
     {
         await app.HttpAsync("sue/staff", "POST rooms/known");
 
-        Assert.Equal("ok", await app.CodeAsync("sue/staff", "POST rooms/known/actions", """{"act":"invite","whom":"kay"}"""));
-        Assert.Equal("ok", await app.CodeAsync("sue/staff", "POST rooms/known/actions", """{"act":"topic","text":"news"}"""));
+        Assert.Equal(
+            "ok",
+            await app.CodeAsync("sue/staff", "POST rooms/known/actions", """{"act":"invite","whom":"kay"}""")
+        );
+        Assert.Equal(
+            "ok",
+            await app.CodeAsync("sue/staff", "POST rooms/known/actions", """{"act":"topic","text":"news"}""")
+        );
         Assert.Equal("ok", await app.CodeAsync("sue/staff", "GET rooms/known/search?text=news"));
         Assert.Single((await app.HttpAsync("kay", "GET rooms"))["rooms"]!.AsArray());
     }
@@ -40,7 +46,9 @@ public sealed class ReleasedPolicyTests(ReleasedPolicyTests.App app) : IClassFix
     {
         await app.HttpAsync("sue/staff", "POST rooms/scopes");
 
-        var codes = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => app.CodeAsync("sue/staff", "POST rooms/scopes/messages", Hello)));
+        var codes = await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ => app.CodeAsync("sue/staff", "POST rooms/scopes/messages", Hello))
+        );
 
         Assert.All(codes, code => Assert.Equal("ok", code));
     }
@@ -53,7 +61,8 @@ public sealed class ReleasedPolicyTests(ReleasedPolicyTests.App app) : IClassFix
         var codes = await Task.WhenAll(
             app.CodeAsync("sue/staff", $"POST rooms/{room}"),
             app.SocketAsync("sue/staff", "create", $"\"room\":\"{room}\""),
-            app.HubAsync("sue/staff", "create", $"\"room\":\"{room}\""));
+            app.HubAsync("sue/staff", "create", $"\"room\":\"{room}\"")
+        );
 
         Assert.All(codes, code => Assert.Equal("Unavailable (retry)", code));
         Assert.Null(await app.Get<IChatRooms>().InfoAsync(room));
@@ -115,8 +124,13 @@ public sealed class ReleasedPolicyTests(ReleasedPolicyTests.App app) : IClassFix
 
         public async ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room)
         {
-            if (room == "throws" || Interlocked.Increment(ref _calls) > 1) throw new InvalidOperationException("It has failed.");
-            await Task.Delay(room == "hangs" ? Timeout.Infinite : room == "slow" && wish == RoomWish.Create ? 100 : 10);
+            if (room == "throws" || Interlocked.Increment(ref _calls) > 1)
+                throw new InvalidOperationException("It has failed.");
+            await Task.Delay(
+                room == "hangs" ? Timeout.Infinite
+                : room == "slow" && wish == RoomWish.Create ? 100
+                : 10
+            );
             Interlocked.Decrement(ref _calls);
             return wish switch
             {

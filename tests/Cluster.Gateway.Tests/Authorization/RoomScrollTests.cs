@@ -10,7 +10,12 @@ namespace ActorCluster.Gateway.Tests.Authorization;
 public sealed class RoomScrollTests
 {
     private static readonly RoomInfo[] s_rooms =
-        [.. Enumerable.Range(0, 11_000).Select(number => new RoomInfo($"acme.{number:D5}")), new("zeta.a"), new("zeta.b"), new("zeta.c")];
+    [
+        .. Enumerable.Range(0, 11_000).Select(number => new RoomInfo($"acme.{number:D5}")),
+        new("zeta.a"),
+        new("zeta.b"),
+        new("zeta.c"),
+    ];
 
     private readonly RoomScroll _scroll;
 
@@ -18,7 +23,10 @@ public sealed class RoomScrollTests
     {
         var authorizer = new Authorizer(
             new ApplicationCalls(new ServiceCollection().BuildServiceProvider(), TimeSpan.FromSeconds(30)),
-            _ => new RoomPolicyAdapter(new TenantPolicy()), new SealedCursors(() => ["only for tests"]), NullLogger.Instance);
+            _ => new RoomPolicyAdapter(new TenantPolicy()),
+            new SealedCursors(() => ["only for tests"]),
+            NullLogger.Instance
+        );
         var caller = new Caller("zeta.zoe", new ClaimsPrincipal(new ClaimsIdentity([new Claim("tenant", "zeta")])));
         _scroll = new RoomScroll(new RequestContext(caller, null!, null, null) { Authorizer = authorizer }, ReadAsync)
         {
@@ -46,5 +54,7 @@ public sealed class RoomScrollTests
         Assert.Equal(Rejection.BadCommand, (await _scroll.PageAsync(cursor, limit: 2)).Rejection?.Code);
 
     private static Task<IReadOnlyList<RoomInfo>?> ReadAsync(string after, int limit) =>
-        Task.FromResult<IReadOnlyList<RoomInfo>?>([.. s_rooms.Where(room => string.CompareOrdinal(room.Room, after) > 0).Take(limit)]);
+        Task.FromResult<IReadOnlyList<RoomInfo>?>([
+            .. s_rooms.Where(room => string.CompareOrdinal(room.Room, after) > 0).Take(limit),
+        ]);
 }

@@ -18,9 +18,14 @@ public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests
     [Fact]
     public void The_page_shows_the_code_that_is_tested()
     {
-        var code = Read("tests/Cluster.Gateway.Tests/Authorization/TenantExample.cs").Replace("internal ", "", StringComparison.Ordinal);
+        var code = Read("tests/Cluster.Gateway.Tests/Authorization/TenantExample.cs")
+            .Replace("internal ", "", StringComparison.Ordinal);
 
-        Assert.Contains(code[code.IndexOf("sealed class", StringComparison.Ordinal)..], Read("docs/tenants.md"), StringComparison.Ordinal);
+        Assert.Contains(
+            code[code.IndexOf("sealed class", StringComparison.Ordinal)..],
+            Read("docs/tenants.md"),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -52,7 +57,10 @@ public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests
         await Rooms.CreateAsync("zeta.lobby", "zeta.zed");
         await Rooms.JoinAsync(RoomName.Direct("acme.ann", "acme.abe"), "acme.ann");
 
-        Assert.Equal("ok", await app.CodeAsync(OwnAdmin, "POST rooms/acme.lobby/actions", """{"act":"topic","text":"Be kind"}"""));
+        Assert.Equal(
+            "ok",
+            await app.CodeAsync(OwnAdmin, "POST rooms/acme.lobby/actions", """{"act":"topic","text":"Be kind"}""")
+        );
         Assert.Equal("NotAllowed", await app.CodeAsync("acme.ann", "GET all-rooms"));
         foreach (var list in (string[])["GET all-rooms", "GET directory"])
         {
@@ -69,8 +77,14 @@ public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests
         await app.Get<IPresence>().SetAsync("acme.ann", Availability.Busy, "secret");
 
         Assert.Equal("UnknownUser", await app.CodeAsync(ForeignAdmin, "PUT direct/acme.ann/members/me"));
-        Assert.Equal("UnknownUser", await app.CodeAsync(ForeignAdmin, "POST rooms/zeta.trap/actions", """{"act":"invite","whom":"acme.ann"}"""));
-        Assert.Equal("acme.ann", (string?)(await app.HttpAsync(ForeignAdmin, "GET presence?users=acme.ann"))["unknown"]![0]);
+        Assert.Equal(
+            "UnknownUser",
+            await app.CodeAsync(ForeignAdmin, "POST rooms/zeta.trap/actions", """{"act":"invite","whom":"acme.ann"}""")
+        );
+        Assert.Equal(
+            "acme.ann",
+            (string?)(await app.HttpAsync(ForeignAdmin, "GET presence?users=acme.ann"))["unknown"]![0]
+        );
     }
 
     [Fact]
@@ -79,22 +93,31 @@ public sealed class TenantTests(TenantTests.App app) : IClassFixture<TenantTests
         await Rooms.CreateAsync("acme.slip", "acme.ann");
         await Rooms.JoinAsync("acme.slip", "zeta.max");
         await Rooms.SayAsync("acme.slip", "acme.ann", "secret");
-        await using var socket = await RawClient.GreetAsync(app.Url, "zeta.max", """{"op":"hello","v":1,"rooms":[{"room":"acme.slip","after":1}]}""");
+        await using var socket = await RawClient.GreetAsync(
+            app.Url,
+            "zeta.max",
+            """{"op":"hello","v":1,"rooms":[{"room":"acme.slip","after":1}]}"""
+        );
 
         Assert.Equal("NotAllowed", (string?)(await socket.NextAsync("left"))["code"]);
         Assert.Empty((await app.HttpAsync("zeta.max", "GET rooms"))["rooms"]!.AsArray());
         Assert.Empty((await app.HttpAsync("zeta.max", "GET search?text=secret"))["found"]!.AsArray());
-        Assert.Equal("NotAllowed", await app.HubAsync("zeta.max", "history", """ "room":"acme.slip","after":0,"limit":5 """));
+        Assert.Equal(
+            "NotAllowed",
+            await app.HubAsync("zeta.max", "history", """ "room":"acme.slip","after":0,"limit":5 """)
+        );
         Assert.Equal("ok", await app.CodeAsync("zeta.max", "DELETE rooms/acme.slip/members/me"));
     }
 
-    private static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, file)).ReplaceLineEndings("\n");
+    private static string Read(string file) =>
+        File.ReadAllText(Path.Combine(Repository.Root, file)).ReplaceLineEndings("\n");
 
     public sealed class App : PolicyApp
     {
         private protected override void Register(IServiceCollection services) =>
             services.AddScoped<IRoomPolicy, TenantPolicy>().AddScoped<IUserDirectory, TenantUsers>();
 
-        private protected override void SetLimits(LimitOptions limits) => limits.PolicyTimeout = limits.DirectoryTimeout = TimeSpan.FromSeconds(30);
+        private protected override void SetLimits(LimitOptions limits) =>
+            limits.PolicyTimeout = limits.DirectoryTimeout = TimeSpan.FromSeconds(30);
     }
 }

@@ -33,10 +33,14 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
         var status = JsonNode.Parse(await http.GetStringAsync(new Uri(shared.Url, "/cluster/status")))!.AsObject();
         Assert.Equal(
             "node,incarnation,mode,store,storeFault,view,members,shards,singletons,joinBlockedBy,lastDecisions,lastEnd,"
-            + "activeEntities,uncommittedRows,witnesses,brokenLinks,settings,failingTimers,lacksAssentOf,poolDelaySeconds,"
-            + "policyFault,findings,tasks",
-            string.Join(',', status.Select(field => field.Key)));
-        Assert.Equal("name,incarnation,status,reachable,link,clients,downReason,sick,emptyBy", string.Join(',', status["members"]![0]!.AsObject().Select(field => field.Key)));
+                + "activeEntities,uncommittedRows,witnesses,brokenLinks,settings,failingTimers,lacksAssentOf,poolDelaySeconds,"
+                + "policyFault,findings,tasks",
+            string.Join(',', status.Select(field => field.Key))
+        );
+        Assert.Equal(
+            "name,incarnation,status,reachable,link,clients,downReason,sick,emptyBy",
+            string.Join(',', status["members"]![0]!.AsObject().Select(field => field.Key))
+        );
         Assert.Equal("""{"type":"room","owner":"node1","count":256}""", status["shards"]![0]!.ToJsonString());
         Assert.Equal("""{"version":1,"differences":[]}""", status["settings"]!.ToJsonString());
     }
@@ -88,33 +92,65 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
     [InlineData("null", "", false)] // A page from a file or out of a sandbox.
     public async Task A_page_of_a_foreign_origin_may_not_connect(string? origin, string host, bool mayConnect)
     {
-        origin = origin?.Replace("NODE", shared.Url.Authority, StringComparison.Ordinal).Replace("PORT", $"{shared.Url.Port}", StringComparison.Ordinal);
+        origin = origin
+            ?.Replace("NODE", shared.Url.Authority, StringComparison.Ordinal)
+            .Replace("PORT", $"{shared.Url.Port}", StringComparison.Ordinal);
         await using var page = await RawClient.OpenAsync(shared.Url, "ada", origin, host);
         await page.SendAsync("""{"op":"hello","v":1}""");
-        if (mayConnect) await page.NextAsync("welcome");
-        else Frames.Told(await page.NextAsync("bye"), "bye", "ForeignOrigin", "may not connect here; serve them from a node, or add their origin to Cluster:Origins.");
+        if (mayConnect)
+            await page.NextAsync("welcome");
+        else
+            Frames.Told(
+                await page.NextAsync("bye"),
+                "bye",
+                "ForeignOrigin",
+                "may not connect here; serve them from a node, or add their origin to Cluster:Origins."
+            );
     }
 
     [Fact]
     public async Task One_connection_more_than_the_limit_is_refused_until_one_ends()
     {
-        await using var node = await TestNode.StartAsync(new MemoryHost("node1", new MemoryCluster()) { ConnectionsMax = 2 });
+        await using var node = await TestNode.StartAsync(
+            new MemoryHost("node1", new MemoryCluster()) { ConnectionsMax = 2 }
+        );
         await using var first = await RawClient.GreetAsync(node.Url, "ada");
         await using (await RawClient.GreetAsync(node.Url, "bob"))
         {
-            Assert.Equal((503, "Node node1 has 2 connections, as many as it takes (Cluster:Limits:Connections); try the next host.\n"), await UpgradeAsync(node.Url));
+            Assert.Equal(
+                (
+                    503,
+                    "Node node1 has 2 connections, as many as it takes (Cluster:Limits:Connections); try the next host.\n"
+                ),
+                await UpgradeAsync(node.Url)
+            );
             await using var page = await RawClient.OpenAsync(node.Url, "eve", $"{node.Url}".TrimEnd('/'));
             Frames.Told(await page.NextAsync("bye"), "bye", "Full", "Node node1 has 2 connections");
         }
-        await Eventually.IsAsync("there is a place again", async () => (await UpgradeAsync(node.Url)).Status == 101, () => "503");
+        await Eventually.IsAsync(
+            "there is a place again",
+            async () => (await UpgradeAsync(node.Url)).Status == 101,
+            () => "503"
+        );
     }
 
     [Fact]
     public async Task Routes_without_the_gateways_services_are_refused_at_the_start_with_the_mend()
     {
         await using var app = WebApplication.CreateSlimBuilder().Build();
-        foreach (var map in new Action[] { () => app.MapClusterGateway("/ws"), app.MapClusterHealth, () => app.MapClusterStatus() })
-            Assert.Contains("services.AddClusterGateway()", Assert.Throws<InvalidOperationException>(map).Message, StringComparison.Ordinal);
+        foreach (
+            var map in new Action[]
+            {
+                () => app.MapClusterGateway("/ws"),
+                app.MapClusterHealth,
+                () => app.MapClusterStatus(),
+            }
+        )
+            Assert.Contains(
+                "services.AddClusterGateway()",
+                Assert.Throws<InvalidOperationException>(map).Message,
+                StringComparison.Ordinal
+            );
     }
 
     /// <summary>Asks for a WebSocket as a program would; what is said when it is refused.</summary>
@@ -122,7 +158,15 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
     {
         using var http = new HttpClient();
         using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(url, "/ws?user=ada"));
-        foreach (var (name, value) in new[] { ("Connection", "Upgrade"), ("Upgrade", "websocket"), ("Sec-WebSocket-Version", "13"), ("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==") })
+        foreach (
+            var (name, value) in new[]
+            {
+                ("Connection", "Upgrade"),
+                ("Upgrade", "websocket"),
+                ("Sec-WebSocket-Version", "13"),
+                ("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ=="),
+            }
+        )
             request.Headers.TryAddWithoutValidation(name, value);
         using var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
         var status = (int)answer.StatusCode;

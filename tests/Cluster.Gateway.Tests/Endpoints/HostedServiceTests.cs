@@ -12,7 +12,8 @@ public sealed class HostedServiceTests
     {
         using var folder = new TempFolder();
         await using var node = await RealNode.StartAsync(folder, after: services =>
-            services.AddSingleton<Reader>().AddHostedService(all => all.GetRequiredService<Reader>()));
+            services.AddSingleton<Reader>().AddHostedService(all => all.GetRequiredService<Reader>())
+        );
         Assert.Equal(node.Get<ActorSystem>().DeadLetters, node.Get<Reader>().Found);
     }
 

@@ -36,11 +36,16 @@ public class ClientFileTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var ann = await ChatUser.ConnectAsync(_ann, shared.Url);
         await ann.Client.JoinAsync(_room);
         await RefusedAsync(ErrorCodes.FileEmpty, () => ann.Client.AttachAsync(_room, "a", Stream.Null));
-        await RefusedAsync(ErrorCodes.FileTooLarge, () => ann.Client.AttachAsync(_room, "a", new MemoryStream(new byte[25 * 1024 * 1024 + 1])));
+        await RefusedAsync(ErrorCodes.FileTooLarge, () =>
+            ann.Client.AttachAsync(_room, "a", new MemoryStream(new byte[25 * 1024 * 1024 + 1]))
+        );
         await RefusedAsync(ErrorCodes.NoSuchFile, () => ann.Client.OpenFileAsync(_room, $"{Guid.NewGuid():N}"));
-        await RefusedAsync(ErrorCodes.NoSuchFile, () => ann.Client.SayAsync(_room, "", [new RoomFile($"{Guid.NewGuid():N}", "", "", 1)]));
+        await RefusedAsync(ErrorCodes.NoSuchFile, () =>
+            ann.Client.SayAsync(_room, "", [new RoomFile($"{Guid.NewGuid():N}", "", "", 1)])
+        );
 
-        static async Task RefusedAsync(string code, Func<Task> act) => Assert.Equal(code, (await Assert.ThrowsAsync<CommandRefusedException>(act)).Code);
+        static async Task RefusedAsync(string code, Func<Task> act) =>
+            Assert.Equal(code, (await Assert.ThrowsAsync<CommandRefusedException>(act)).Code);
     }
 
     [Fact]

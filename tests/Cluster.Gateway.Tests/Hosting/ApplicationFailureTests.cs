@@ -17,19 +17,24 @@ public sealed class ApplicationFailureTests : IDisposable
 
     [Fact]
     public async Task A_number_that_cannot_be_read_while_building() =>
-        await PassesAsync<FormatException>(_ => TestApp.Builder(_folder, $"--Port={int.Parse("abc", CultureInfo.InvariantCulture)}").Build());
+        await PassesAsync<FormatException>(_ =>
+            TestApp.Builder(_folder, $"--Port={int.Parse("abc", CultureInfo.InvariantCulture)}").Build()
+        );
 
     [Fact]
     public async Task A_missing_file_while_building() =>
-        await PassesAsync<FileNotFoundException>(_ => TestApp.Builder(_folder, File.ReadAllText(_folder.At("prompts.txt"))).Build());
+        await PassesAsync<FileNotFoundException>(_ =>
+            TestApp.Builder(_folder, File.ReadAllText(_folder.At("prompts.txt"))).Build()
+        );
 
     [Fact]
-    public async Task A_key_that_cannot_be_read_in_a_callback_of_Kestrel() => await PassesAsync<CryptographicException>(_ =>
-    {
-        var builder = TestApp.Builder(_folder);
-        builder.WebHost.ConfigureKestrel(_ => throw new CryptographicException("The vault has no key."));
-        return builder.Build();
-    });
+    public async Task A_key_that_cannot_be_read_in_a_callback_of_Kestrel() =>
+        await PassesAsync<CryptographicException>(_ =>
+        {
+            var builder = TestApp.Builder(_folder);
+            builder.WebHost.ConfigureKestrel(_ => throw new CryptographicException("The vault has no key."));
+            return builder.Build();
+        });
 
     [Fact]
     public async Task An_IOException_of_a_hosted_service_after_the_node_has_started() =>
@@ -37,7 +42,9 @@ public sealed class ApplicationFailureTests : IDisposable
 
     [Fact]
     public async Task A_timeout_of_a_hosted_service_is_not_taken_for_a_stop() =>
-        await PassesAsync<TaskCanceledException>(_ => WithService(new TaskCanceledException("The price list took too long.")));
+        await PassesAsync<TaskCanceledException>(_ =>
+            WithService(new TaskCanceledException("The price list took too long."))
+        );
 
     private WebApplication WithService(Exception failure)
     {

@@ -39,7 +39,10 @@ public sealed class BackplaneHostTests
         var app = await started.Reader.ReadAsync().AsTask().WaitAsync(Patience);
         var cluster = Akka.Cluster.Cluster.Get(app.Services.GetRequiredService<ActorSystem>());
         cluster.Join(cluster.SelfAddress);
-        await using var client = new HubConnectionBuilder().WithUrl($"{app.Urls.Single()}/hub").AddMessagePackProtocol().Build();
+        await using var client = new HubConnectionBuilder()
+            .WithUrl($"{app.Urls.Single()}/hub")
+            .AddMessagePackProtocol()
+            .Build();
         await client.StartAsync();
         Assert.Equal(1, await client.InvokeAsync<int>(nameof(CountingHub.Count)));
         return cluster;
@@ -50,9 +53,12 @@ public sealed class BackplaneHostTests
         var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
         builder.Services.AddSignalR().AddMessagePackProtocol().AddClusterBackplane();
-        builder.Services.AddAkka("shop", akka => akka
-            .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)
-            .WithRemoting("127.0.0.1", 0).WithClustering().WithClusterBackplane());
+        builder.Services.AddAkka("shop", akka =>
+            akka.AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)
+                .WithRemoting("127.0.0.1", 0)
+                .WithClustering()
+                .WithClusterBackplane()
+        );
         var app = builder.Build();
         app.MapHub<CountingHub>("/hub");
         app.Lifetime.ApplicationStarted.Register(() => started.Writer.TryWrite(app));

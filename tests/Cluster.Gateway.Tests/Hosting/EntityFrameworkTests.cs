@@ -29,8 +29,12 @@ public sealed class EntityFrameworkTests : IDisposable
     public async Task On_PostgreSQL_it_is_the_same_and_a_message_outlasts_the_rollback_of_a_transaction()
     {
         using var server = new PostgresServer();
-        var app = TestApp.Builder(_folder, "--Cluster:Store:Sqlite=", $"--Cluster:Store:Postgres={server.ConnectionString}").Build();
-        await using var shop = new Shop(new DbContextOptionsBuilder().UseNpgsql($"{server.ConnectionString};Pooling=false"));
+        var app = TestApp
+            .Builder(_folder, "--Cluster:Store:Sqlite=", $"--Cluster:Store:Postgres={server.ConnectionString}")
+            .Build();
+        await using var shop = new Shop(
+            new DbContextOptionsBuilder().UseNpgsql($"{server.ConnectionString};Pooling=false")
+        );
         await TestApp.RunAsync(app, async () =>
         {
             await MigratesAsync(shop, app);
@@ -60,7 +64,9 @@ public sealed class EntityFrameworkTests : IDisposable
             await using var transaction = await shop.Database.BeginTransactionAsync();
             var order = await shop.OrderAsync();
 
-            var failure = await Assert.ThrowsAsync<ChatRoomException>(() => rooms.SayAsync("orders", "clerk", "Ordered", once: order));
+            var failure = await Assert.ThrowsAsync<ChatRoomException>(() =>
+                rooms.SayAsync("orders", "clerk", "Ordered", once: order)
+            );
             await transaction.CommitAsync();
             await rooms.SayAsync("orders", "clerk", "Ordered", once: order);
 
@@ -80,11 +86,15 @@ public sealed class EntityFrameworkTests : IDisposable
         var order = await shop.OrderAsync();
         await RoomsOf(app).JoinAsync("orders", "clerk");
 
-        Assert.Equal(RoomRefusal.None, (await RoomsOf(app).SayAsync("orders", "clerk", "Ordered", once: order)).Refusal);
+        Assert.Equal(
+            RoomRefusal.None,
+            (await RoomsOf(app).SayAsync("orders", "clerk", "Ordered", once: order)).Refusal
+        );
         Assert.Equal(order, (await shop.Orders.SingleAsync()).Id);
     }
 
-    private Shop OnSqlite() => new(new DbContextOptionsBuilder().UseSqlite($"Data Source={_folder.At("cluster.db")};Pooling=false"));
+    private Shop OnSqlite() =>
+        new(new DbContextOptionsBuilder().UseSqlite($"Data Source={_folder.At("cluster.db")};Pooling=false"));
 
     public sealed class Order
     {
@@ -108,6 +118,10 @@ public sealed class EntityFrameworkTests : IDisposable
     public sealed class AddOrders : Migration
     {
         protected override void Up(MigrationBuilder migrationBuilder) =>
-            migrationBuilder.CreateTable("Orders", table => new { Id = table.Column<Guid>() }, constraints: table => table.PrimaryKey("PK_Orders", row => row.Id));
+            migrationBuilder.CreateTable(
+                "Orders",
+                table => new { Id = table.Column<Guid>() },
+                constraints: table => table.PrimaryKey("PK_Orders", row => row.Id)
+            );
     }
 }

@@ -30,17 +30,24 @@ public sealed class RejectedFactoryTests : IAsyncDisposable
         var twin = Assert.Throws<ClusterStartException>(first.WithWebHostBuilder(_ => { }).CreateClient);
         await first.DisposeAsync();
         var other = Assert.Throws<ClusterStartException>(On("second.db").CreateClient);
-        var plain = Assert.Throws<ClusterStartException>(On("third.db").WithWebHostBuilder(web => web.UseSetting("Run", "plain")).CreateClient);
+        var plain = Assert.Throws<ClusterStartException>(
+            On("third.db").WithWebHostBuilder(web => web.UseSetting("Run", "plain")).CreateClient
+        );
 
         Assert.Contains("the name of a node that runs", twin.Message);
-        Assert.All([other, plain], rejected => Assert.Contains($"has used before (SQLite {_folder.At("first.db")})", rejected.Message));
+        Assert.All([other, plain], rejected =>
+            Assert.Contains($"has used before (SQLite {_folder.At("first.db")})", rejected.Message)
+        );
     }
 
     [Fact]
     public void A_deleted_database_is_named_once()
     {
         Directory.CreateDirectory(_folder.At("data"));
-        File.WriteAllText(Path.Combine(_folder.At("data"), "store"), $"{Guid.NewGuid():n} SQLite {_folder.At("gone.db")}");
+        File.WriteAllText(
+            Path.Combine(_folder.At("data"), "store"),
+            $"{Guid.NewGuid():n} SQLite {_folder.At("gone.db")}"
+        );
 
         var rejected = Assert.Throws<ClusterStartException>(On("gone.db").CreateClient);
 
@@ -49,9 +56,11 @@ public sealed class RejectedFactoryTests : IAsyncDisposable
         Assert.Equal(2, rejected.Message.Split(_folder.At("gone.db")).Length);
     }
 
-    private WebApplicationFactory<ChatServer.Program> On(string database) => _root.WithWebHostBuilder(web => web
-        .ConfigureLogging(logging => logging.ClearProviders())
-        .UseSetting("Cluster:Secret", "only for tests")
-        .UseSetting("Cluster:Data", _folder.At("data"))
-        .UseSetting("Cluster:Store:Sqlite", _folder.At(database)));
+    private WebApplicationFactory<ChatServer.Program> On(string database) =>
+        _root.WithWebHostBuilder(web =>
+            web.ConfigureLogging(logging => logging.ClearProviders())
+                .UseSetting("Cluster:Secret", "only for tests")
+                .UseSetting("Cluster:Data", _folder.At("data"))
+                .UseSetting("Cluster:Store:Sqlite", _folder.At(database))
+        );
 }

@@ -17,14 +17,22 @@ public sealed class StartFailureTests : IDisposable
 
     [Theory]
     [InlineData("a.json", "{\n\"Secret\": \"S3cr3tPw\"\n\"Data\": 1}", "Line 3")]
-    [InlineData("a.json", "{\n\"Password\": topS3cr3tPw,\n\"Secret\": \"S3cr3tPw's\"}", "Line 2: '…' is an invalid JSON literal")]
+    [InlineData(
+        "a.json",
+        "{\n\"Password\": topS3cr3tPw,\n\"Secret\": \"S3cr3tPw's\"}",
+        "Line 2: '…' is an invalid JSON literal"
+    )]
     [InlineData("a.ini", "Password S3cr3tPw", "Unrecognized line format")]
     [InlineData("a.json", null, "was not found")]
     public void A_broken_settings_file_is_named_without_its_passwords(string name, string? text, string cause)
     {
         var path = _folder.At(name);
-        if (text is not null) File.WriteAllText(path, text);
-        var sources = name == "a.ini" ? new ConfigurationBuilder().AddIniFile(path) : new ConfigurationBuilder().AddJsonFile(path);
+        if (text is not null)
+            File.WriteAllText(path, text);
+        var sources =
+            name == "a.ini"
+                ? new ConfigurationBuilder().AddIniFile(path)
+                : new ConfigurationBuilder().AddJsonFile(path);
 
         var line = StartFailure.Describe(Assert.ThrowsAny<Exception>(sources.Build));
 
@@ -35,7 +43,9 @@ public sealed class StartFailureTests : IDisposable
     [Fact]
     public void A_content_root_that_does_not_exist_is_named()
     {
-        var missing = Assert.ThrowsAny<Exception>(() => WebApplication.CreateBuilder([$"--contentRoot={_folder.At("nowhere")}"]));
+        var missing = Assert.ThrowsAny<Exception>(() =>
+            WebApplication.CreateBuilder([$"--contentRoot={_folder.At("nowhere")}"])
+        );
 
         Assert.Matches("nowhere.* does not exist", StartFailure.Describe(missing));
     }
@@ -62,11 +72,15 @@ public sealed class StartFailureTests : IDisposable
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
         File.WriteAllText(_folder.At("letter.pem"), "This is a letter, not a certificate.");
-        var builder = WebApplication.CreateSlimBuilder([$"--urls={url.Replace("TAKEN", $"{((IPEndPoint)taken.LocalEndpoint).Port}")}"]);
+        var builder = WebApplication.CreateSlimBuilder([
+            $"--urls={url.Replace("TAKEN", $"{((IPEndPoint)taken.LocalEndpoint).Port}")}",
+        ]);
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.Logging.ClearProviders();
         if (certificate != "")
-            builder.Configuration["Kestrel:Certificates:Default:Path"] = builder.Configuration["Kestrel:Certificates:Default:KeyPath"] = _folder.At(certificate);
+            builder.Configuration["Kestrel:Certificates:Default:Path"] = builder.Configuration[
+                "Kestrel:Certificates:Default:KeyPath"
+            ] = _folder.At(certificate);
         await using var app = builder.Build();
 
         Assert.Contains(advice, StartFailure.Describe(await Assert.ThrowsAnyAsync<Exception>(() => app.StartAsync())));

@@ -25,7 +25,9 @@ public sealed class StartupCodeTests : IDisposable
 
         var command = await Assert.ThrowsAsync<ChatRoomException>(() => rooms.CreateAsync("lobby", "clerk"));
         var read = await Assert.ThrowsAsync<ChatRoomException>(() => rooms.HistoryAsync("lobby"));
-        var job = await Assert.ThrowsAsync<JobException>(() => app.Services.GetRequiredService<IJobs>().FindAsync(Guid.NewGuid()));
+        var job = await Assert.ThrowsAsync<JobException>(() =>
+            app.Services.GetRequiredService<IJobs>().FindAsync(Guid.NewGuid())
+        );
 
         Assert.False(command.MayHaveTakenEffect);
         Assert.All<Exception>([command, read, job], failure => Assert.Contains(Advice, failure.Message));
@@ -44,7 +46,11 @@ public sealed class StartupCodeTests : IDisposable
 
         Assert.Contains(Advice, early.InnerException!.Message);
         await TestApp.RunAsync(app, async () =>
-            Assert.Equal("Welcome", protector.Unprotect((await app.Services.GetRequiredService<IChatRooms>().InfoAsync("lobby"))!.Topic)));
+            Assert.Equal(
+                "Welcome",
+                protector.Unprotect((await app.Services.GetRequiredService<IChatRooms>().InfoAsync("lobby"))!.Topic)
+            )
+        );
     }
 
     [Theory]
@@ -63,7 +69,12 @@ public sealed class StartupCodeTests : IDisposable
     private sealed class Lobby(IChatRooms rooms, IDataProtectionProvider keys) : IHostedService
     {
         public Task StartAsync(CancellationToken cancel) =>
-            rooms.CreateAsync("lobby", "clerk", topic: keys.CreateProtector("lobby").Protect("Welcome"), cancel: cancel);
+            rooms.CreateAsync(
+                "lobby",
+                "clerk",
+                topic: keys.CreateProtector("lobby").Protect("Welcome"),
+                cancel: cancel
+            );
 
         public Task StopAsync(CancellationToken cancel) => Task.CompletedTask;
     }

@@ -36,7 +36,8 @@ public sealed class TemporaryClusterTests
     [Fact]
     public async Task Two_tests_at_once_do_not_see_each_other()
     {
-        await using ChatFactory first = new(), second = new();
+        await using ChatFactory first = new(),
+            second = new();
 
         await Task.WhenAll(Task.Run(() => SayAsync(first, "ann")), Task.Run(() => SayAsync(second, "bob")));
 
@@ -51,7 +52,9 @@ public sealed class TemporaryClusterTests
         await using var first = new ChatFactory();
         await SayAsync(first, "ann");
 
-        var second = first.WithWebHostBuilder(web => web.ConfigureServices(services => services.AddSingleton(service.In)));
+        var second = first.WithWebHostBuilder(web =>
+            web.ConfigureServices(services => services.AddSingleton(service.In))
+        );
         await SayAsync(second, "bob");
         Assert.Equal(["bob"], await SpeakersAsync(second));
         await second.DisposeAsync();
@@ -64,9 +67,14 @@ public sealed class TemporaryClusterTests
     public async Task The_applications_database_is_replaced_from_any_source_and_a_later_setting_of_the_test_counts()
     {
         using var folder = new TempFolder();
-        File.WriteAllText(folder.At("last.ini"), "[Cluster]\nStore:PostgresFile=missing\nSecretFile=missing\nNode:Link=nowhere");
-        await using var factory = new ChatFactory(web => web
-            .UseSetting("LastSource", folder.At("last.ini")).UseSetting("Cluster:Store:Sqlite", folder.At("cluster.db")));
+        File.WriteAllText(
+            folder.At("last.ini"),
+            "[Cluster]\nStore:PostgresFile=missing\nSecretFile=missing\nNode:Link=nowhere"
+        );
+        await using var factory = new ChatFactory(web =>
+            web.UseSetting("LastSource", folder.At("last.ini"))
+                .UseSetting("Cluster:Store:Sqlite", folder.At("cluster.db"))
+        );
 
         await SayAsync(factory, "ann");
 
@@ -80,7 +88,9 @@ public sealed class TemporaryClusterTests
         factory.UseKestrel();
         using var http = factory.CreateClient();
         var token = await TokenAsync(http, "ann");
-        await using var client = new ClusterClient(new() { Hosts = [http.BaseAddress!], AccessToken = _ => new(token) });
+        await using var client = new ClusterClient(
+            new() { Hosts = [http.BaseAddress!], AccessToken = _ => new(token) }
+        );
 
         await client.ConnectAsync();
         await client.JoinAsync("lobby");
@@ -92,9 +102,12 @@ public sealed class TemporaryClusterTests
     [Fact]
     public async Task A_background_service_that_starts_before_the_node_gets_its_answer()
     {
-        await using var factory = new ChatFactory(web => web
-            .UseSetting("Cluster:Limits:AskTimeout", "1 min")
-            .ConfigureServices(services => services.Insert(0, ServiceDescriptor.Singleton<IHostedService, Greeter>())));
+        await using var factory = new ChatFactory(web =>
+            web.UseSetting("Cluster:Limits:AskTimeout", "1 min")
+                .ConfigureServices(services =>
+                    services.Insert(0, ServiceDescriptor.Singleton<IHostedService, Greeter>())
+                )
+        );
 
         await factory.Services.GetServices<IHostedService>().OfType<Greeter>().Single().ExecuteTask!;
 
@@ -104,8 +117,11 @@ public sealed class TemporaryClusterTests
     [Fact]
     public async Task An_exception_of_the_applications_start_reaches_the_test()
     {
-        await using var factory = new ChatFactory(web => web.ConfigureServices(services =>
-            services.AddSingleton<IHostedService>(_ => throw new IOException("No price list."))));
+        await using var factory = new ChatFactory(web =>
+            web.ConfigureServices(services =>
+                services.AddSingleton<IHostedService>(_ => throw new IOException("No price list."))
+            )
+        );
 
         Assert.Equal("No price list.", Assert.Throws<IOException>(factory.CreateClient).Message);
     }

@@ -12,15 +12,20 @@ internal static class TestApp
     /// <summary>A server on a free port, whose node has not been started.</summary>
     public static WebApplicationBuilder Builder(TempFolder folder, params string[] settings)
     {
-        var builder = WebApplication.CreateSlimBuilder(
-        [
-            "--urls=http://127.0.0.1:0", "--hostBuilder:reloadConfigOnChange=false", "--Cluster:Secret=only for tests",
-            $"--Cluster:Data={folder.At("data")}", $"--Cluster:Store:Sqlite={folder.At("cluster.db")}", .. settings,
+        var builder = WebApplication.CreateSlimBuilder([
+            "--urls=http://127.0.0.1:0",
+            "--hostBuilder:reloadConfigOnChange=false",
+            "--Cluster:Secret=only for tests",
+            $"--Cluster:Data={folder.At("data")}",
+            $"--Cluster:Store:Sqlite={folder.At("cluster.db")}",
+            .. settings,
         ]);
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.Logging.ClearProviders();
         builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("collab", akka => akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithChatRooms());
+        builder.Services.AddAkka("collab", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithChatRooms()
+        );
         return builder;
     }
 

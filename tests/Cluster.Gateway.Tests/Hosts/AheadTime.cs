@@ -9,7 +9,8 @@ internal sealed class AheadTime : TimeProvider
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override long GetTimestamp() => Environment.TickCount64 * TimeSpan.TicksPerMillisecond + Volatile.Read(ref _ahead);
+    public override long GetTimestamp() =>
+        Environment.TickCount64 * TimeSpan.TicksPerMillisecond + Volatile.Read(ref _ahead);
 
     public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + TimeSpan.FromTicks(Volatile.Read(ref _ahead));
 }

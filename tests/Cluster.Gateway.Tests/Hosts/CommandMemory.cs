@@ -23,7 +23,8 @@ internal sealed class CommandMemory
     {
         Handled(sequence);
         _executed[sequence] = reply;
-        if (_executed.Count <= Kept) return;
+        if (_executed.Count <= Kept)
+            return;
         _forgottenUpTo = _executed.Keys.First();
         _executed.Remove(_forgottenUpTo);
     }

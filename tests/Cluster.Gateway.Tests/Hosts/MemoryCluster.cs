@@ -45,7 +45,8 @@ internal sealed class MemoryCluster
         set
         {
             _isHeldUp = value;
-            foreach (var (_, room) in _rooms) room.Commit();
+            foreach (var (_, room) in _rooms)
+                room.Commit();
         }
     }
 
@@ -68,19 +69,31 @@ internal sealed class MemoryCluster
 
     public void TellWatchers(string user)
     {
-        foreach (var (listener, _) in Watchers.Where(w => w.Value.Contains(user))) listener.PresenceChanged([PresenceOf(user)]);
+        foreach (var (listener, _) in Watchers.Where(w => w.Value.Contains(user)))
+            listener.PresenceChanged([PresenceOf(user)]);
     }
 
     public PersonPresence PresenceOf(string user) =>
-        Said.GetValueOrDefault(user).Show != Availability.Invisible && Connections.Any(c => c.Key.User == user && c.Value > 0) ? new PersonPresence(user, true) { Show = Said.GetValueOrDefault(user).Show, Text = Said.GetValueOrDefault(user).Text ?? "" } : new PersonPresence(user, false);
+        Said.GetValueOrDefault(user).Show != Availability.Invisible
+        && Connections.Any(c => c.Key.User == user && c.Value > 0)
+            ? new PersonPresence(user, true)
+            {
+                Show = Said.GetValueOrDefault(user).Show,
+                Text = Said.GetValueOrDefault(user).Text ?? "",
+            }
+            : new PersonPresence(user, false);
 
-    public MemoryRoom Room(string name) => _rooms.GetOrAdd(name, static (room, cluster) => new MemoryRoom(room, cluster), this);
+    public MemoryRoom Room(string name) =>
+        _rooms.GetOrAdd(name, static (room, cluster) => new MemoryRoom(room, cluster), this);
 
     public async Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit)
     {
-        if (_readsHeldUp is { } held) await held.Task;
-        if (IsStoreAway) return null;
-        if (Unreadable is { } reason) throw new InvalidDataException(reason);
+        if (_readsHeldUp is { } held)
+            await held.Task;
+        if (IsStoreAway)
+            return null;
+        if (Unreadable is { } reason)
+            throw new InvalidDataException(reason);
         return Room(room).Read(after, limit);
     }
 }

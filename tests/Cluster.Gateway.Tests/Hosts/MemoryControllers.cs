@@ -26,6 +26,8 @@ internal sealed class MemoryControllers : IControllers
         Interlocked.Increment(ref _waiting);
         await _go;
         Interlocked.Decrement(ref _waiting);
-        return to == "node2" ? new SwitchResult(true, term + 1, "") : new SwitchResult(false, term, $"{to} is no live member.");
+        return to == "node2"
+            ? new SwitchResult(true, term + 1, "")
+            : new SwitchResult(false, term, $"{to} is no live member.");
     }
 }

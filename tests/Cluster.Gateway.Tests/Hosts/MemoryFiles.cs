@@ -20,7 +20,11 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
 
     public long BytesMax => new FileStoreOptions().BytesMax;
 
-    public Task<bool> BeginAsync(RoomFile file, string room, string user) => Do(() => _files.Count(f => f.Value.User == user && f.Value.Message <= 0) < WaitingMax && _files.TryAdd(file.Id, new Entry(file, room, user)));
+    public Task<bool> BeginAsync(RoomFile file, string room, string user) =>
+        Do(() =>
+            _files.Count(f => f.Value.User == user && f.Value.Message <= 0) < WaitingMax
+            && _files.TryAdd(file.Id, new Entry(file, room, user))
+        );
 
     public async Task WriteAsync(RoomFile file, Stream content, CancellationToken cancel)
     {
@@ -32,30 +36,50 @@ internal sealed class MemoryFiles(MemoryCluster cluster) : IRoomFiles
     public Task DropAsync(string id) => Do(() => _files.TryRemove(id, out _));
 
     public Task<(RoomFile File, long Message)?> FindAsync(string room, string id) =>
-        Do<(RoomFile File, long Message)?>(() => _files.TryGetValue(id, out var found) && found.Room == room && found.Message > 0 ? (found.File, found.Message) : null);
+        Do<(RoomFile File, long Message)?>(() =>
+            _files.TryGetValue(id, out var found) && found.Room == room && found.Message > 0
+                ? (found.File, found.Message)
+                : null
+        );
 
     public Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel) =>
-        Do<Stream?>(() => !_files.TryGetValue(id, out var found) ? null
-            : new DownloadStream(WrongContent ?? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length), length, "memory"));
+        Do<Stream?>(() =>
+            !_files.TryGetValue(id, out var found)
+                ? null
+                : new DownloadStream(
+                    WrongContent ?? new MemoryStream(found.Content.ToArray(), (int)offset, (int)length),
+                    length,
+                    "memory"
+                )
+        );
 
     public Task<IReadOnlyList<RoomFile>> WaitingAsync(string room, string user, IReadOnlyList<string> ids) =>
         Do(() => Waiting(room, user, ids));
 
     /// <summary>What a room's owner looks up before it decides.</summary>
     public IReadOnlyList<RoomFile> Waiting(string room, string user, IReadOnlyList<string> ids) =>
-        [.. ids.Select(id => _files.GetValueOrDefault(id)).Where(f => f is not null && f.Room == room && f.User == user && f.Message == 0).Select(f => f!.File)];
+        [
+            .. ids.Select(id => _files.GetValueOrDefault(id))
+                .Where(f => f is not null && f.Room == room && f.User == user && f.Message == 0)
+                .Select(f => f!.File),
+        ];
 
     public void Said(long seq, IEnumerable<RoomFile> files)
     {
-        foreach (var file in files) _files[file.Id].Message = seq;
+        foreach (var file in files)
+            _files[file.Id].Message = seq;
     }
 
     public void Deleted(string room, long seq)
     {
-        foreach (var (id, _) in _files.Where(f => f.Value.Room == room && f.Value.Message == seq)) _files.TryRemove(id, out _);
+        foreach (var (id, _) in _files.Where(f => f.Value.Room == room && f.Value.Message == seq))
+            _files.TryRemove(id, out _);
     }
 
-    private Task<T> Do<T>(Func<T> act) => cluster.IsStoreAway ? Task.FromException<T>(new HostException(HostFailure.StoreUnavailable, "The database is unavailable.")) : Task.FromResult(act());
+    private Task<T> Do<T>(Func<T> act) =>
+        cluster.IsStoreAway
+            ? Task.FromException<T>(new HostException(HostFailure.StoreUnavailable, "The database is unavailable."))
+            : Task.FromResult(act());
 
     private sealed record Entry(RoomFile File, string Room, string User)
     {

@@ -12,7 +12,12 @@ using ActorCluster.Search;
 namespace ActorCluster.Gateway.Tests.Hosts;
 
 /// <summary>One node of a <see cref="MemoryCluster"/>: all that the gateway needs of a node.</summary>
-internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost, IRoomStore, IPresenceHost, IGatewayNode, IMessageSearch
+internal sealed class MemoryHost(string name, MemoryCluster cluster)
+    : IChatHost,
+        IRoomStore,
+        IPresenceHost,
+        IGatewayNode,
+        IMessageSearch
 {
     public const string Secret = "a secret of the tests and long enough";
 
@@ -31,7 +36,10 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public IReadOnlyDictionary<string, string> FormerNames => cluster.FormerNames;
 
-    public HostState State => !Readiness.IsReady ? HostState.NotServing : cluster.IsStoreAway ? HostState.StoreUnavailable : HostState.Serving;
+    public HostState State =>
+        !Readiness.IsReady ? HostState.NotServing
+        : cluster.IsStoreAway ? HostState.StoreUnavailable
+        : HostState.Serving;
 
     public ImmutableArray<ChatNode> Nodes => cluster.Nodes;
 
@@ -59,30 +67,58 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public NodeReadiness Readiness { get; set; } = new(true, "ready");
 
-    public ClusterStatus Status() => new(
-        name, 7, "serving", "memory", null, 3, [new MemberStatusLine(name, 7, "up", true, "127.0.0.1:4100", cluster.Nodes[0].Url, "", false)], [new ShardStatusLine("room", name, 256)],
-        [], [], [], null, 0, 0, [], [], new SettingsStatus(1, []), 0, [], 0);
+    public ClusterStatus Status() =>
+        new(
+            name,
+            7,
+            "serving",
+            "memory",
+            null,
+            3,
+            [new MemberStatusLine(name, 7, "up", true, "127.0.0.1:4100", cluster.Nodes[0].Url, "", false)],
+            [new ShardStatusLine("room", name, 256)],
+            [],
+            [],
+            [],
+            null,
+            0,
+            0,
+            [],
+            [],
+            new SettingsStatus(1, []),
+            0,
+            [],
+            0
+        );
 
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
-        FailureOf(HasRooms) is { } failure ? Task.FromException<RoomReply>(failure) : cluster.Room(room).Execute(command, id, after);
+        FailureOf(HasRooms) is { } failure
+            ? Task.FromException<RoomReply>(failure)
+            : cluster.Room(room).Execute(command, id, after);
 
     public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
-        FailureOf(HasRooms) is { } failure ? Task.FromException<MembershipStatus>(failure) : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
+        FailureOf(HasRooms) is { } failure
+            ? Task.FromException<MembershipStatus>(failure)
+            : Task.FromResult(cluster.Room(room).StandingOf(user, withState));
 
     public void Follow(string key, IEntityListener listener)
     {
-        if (FollowsToLose > 0) FollowsToLose--;
-        else if (!cluster.IsStoreAway) cluster.Room(key).Follow(listener);
+        if (FollowsToLose > 0)
+            FollowsToLose--;
+        else if (!cluster.IsStoreAway)
+            cluster.Room(key).Follow(listener);
     }
 
     public void Unfollow(string key, IEntityListener listener) => cluster.Room(key).Unfollow(listener);
 
-    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) => cluster.ReadAsync(room, after, limit);
+    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
+        cluster.ReadAsync(room, after, limit);
 
     public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
         throw new NotSupportedException("Tested on a real node.");
 
-    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) => throw new NotSupportedException("Tested on a real node.");
+    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) =>
+        throw new NotSupportedException("Tested on a real node.");
 
     public void AskForDraft(string room, long of) => throw new NotSupportedException("Tested on a real node.");
 
@@ -95,40 +131,65 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
         Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.Of(user, room => cluster.Room(room).Journal));
 
-    public Task<MessagePage> InRoomsOfAsync(string user, MessageQuery query, long before, int limit, RoomFilter? allowed) => Task.FromResult(new MessagePage(
-        [.. cluster.Lists.Of(user, room => cluster.Room(room).Journal).SelectMany(own => Find(own.Room, query)).Take(limit)]));
+    public Task<MessagePage> InRoomsOfAsync(
+        string user,
+        MessageQuery query,
+        long before,
+        int limit,
+        RoomFilter? allowed
+    ) =>
+        Task.FromResult(
+            new MessagePage([
+                .. cluster
+                    .Lists.Of(user, room => cluster.Room(room).Journal)
+                    .SelectMany(own => Find(own.Room, query))
+                    .Take(limit),
+            ])
+        );
 
     public Task<MessagePage> InRoomAsync(string room, MessageQuery query, long before, long from, int limit) =>
-        Task.FromResult(new MessagePage([.. Find(room, query).Where(hit => hit.Item.Seq < before && hit.Item.Seq >= from).Take(limit)]));
+        Task.FromResult(
+            new MessagePage([
+                .. Find(room, query).Where(hit => hit.Item.Seq < before && hit.Item.Seq >= from).Take(limit),
+            ])
+        );
 
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
         Task.FromResult(cluster.IsStoreAway ? null : cluster.Lists.In(room, behind, limit));
 
-    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") => Task.FromResult<IReadOnlyList<string>?>([]);
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") =>
+        Task.FromResult<IReadOnlyList<string>?>([]);
 
-    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) => Task.FromResult<IReadOnlyList<string>?>([]);
+    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
+        Task.FromResult<IReadOnlyList<string>?>([]);
 
-    public Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer) => Task.FromResult(true);
+    public Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer) =>
+        Task.FromResult(true);
 
     public void Notice(string user) => cluster.Lists.Notice(user);
 
     public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
         throw new NotSupportedException("Tested on a real node.");
 
-    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) => throw new NotSupportedException("Tested on a real node.");
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
+        throw new NotSupportedException("Tested on a real node.");
 
-    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) => throw new NotSupportedException("Tested on a real node.");
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) =>
+        throw new NotSupportedException("Tested on a real node.");
 
-    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) => throw new NotSupportedException("Tested on a real node.");
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) =>
+        throw new NotSupportedException("Tested on a real node.");
 
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         throw new NotSupportedException("Tested on a real node.");
 
-    public Task<bool> SetDisplayNameAsync(string user, string name) => throw new NotSupportedException("Tested on a real node.");
+    public Task<bool> SetDisplayNameAsync(string user, string name) =>
+        throw new NotSupportedException("Tested on a real node.");
 
     public Task<bool> MarkReadAsync(ReadMark mark)
     {
-        if (!cluster.IsStoreAway) cluster.Lists.Read(mark);
+        if (!cluster.IsStoreAway)
+            cluster.Lists.Read(mark);
         return Task.FromResult(!cluster.IsStoreAway);
     }
 
@@ -160,9 +221,12 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     public void Disconnected(string user) => Count(user, -1);
 
-    public Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users) => FailureOf(HasPresence) is { } failure
-        ? Task.FromException<IReadOnlyList<PersonPresence>>(failure)
-        : Task.FromResult<IReadOnlyList<PersonPresence>>([.. users.Distinct().Order(StringComparer.Ordinal).Select(cluster.PresenceOf)]);
+    public Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users) =>
+        FailureOf(HasPresence) is { } failure
+            ? Task.FromException<IReadOnlyList<PersonPresence>>(failure)
+            : Task.FromResult<IReadOnlyList<PersonPresence>>([
+                .. users.Distinct().Order(StringComparer.Ordinal).Select(cluster.PresenceOf),
+            ]);
 
     public Task<bool> SetPresenceAsync(string user, Availability show, string text)
     {
@@ -174,7 +238,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
     public void Watch(IPresenceListener listener, IReadOnlyList<string> users)
     {
         cluster.Watchers[listener] = users;
-        if (users.Count > 0) listener.PresenceChanged([.. users.Select(cluster.PresenceOf)]);
+        if (users.Count > 0)
+            listener.PresenceChanged([.. users.Select(cluster.PresenceOf)]);
     }
 
     private IEnumerable<SearchHit> Find(string room, MessageQuery query) =>
@@ -188,6 +253,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster) : IChatHost
 
     private HostException? FailureOf(bool isHosted) =>
         !isHosted ? new HostException(HostFailure.NotHosted, "This program hosts no such thing.")
-        : cluster.IsStoreAway ? new HostException(HostFailure.StoreUnavailable, "The store is out of reach; send again later.")
+        : cluster.IsStoreAway
+            ? new HostException(HostFailure.StoreUnavailable, "The store is out of reach; send again later.")
         : null;
 }

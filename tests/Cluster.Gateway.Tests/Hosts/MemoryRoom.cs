@@ -26,7 +26,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     {
         get
         {
-            lock (_lock) return [.. _journal];
+            lock (_lock)
+                return [.. _journal];
         }
     }
 
@@ -37,7 +38,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     {
         get
         {
-            lock (_lock) return _listeners.Count;
+            lock (_lock)
+                return _listeners.Count;
         }
     }
 
@@ -58,7 +60,8 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     public void Commit()
     {
         lock (_lock)
-            while (!cluster.IsHeldUp && _uncommitted.TryDequeue(out var next)) next();
+            while (!cluster.IsHeldUp && _uncommitted.TryDequeue(out var next))
+                next();
     }
 
     public MembershipStatus StandingOf(string user, bool withState)
@@ -66,7 +69,11 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
         lock (_lock)
         {
             var state = withState ? _room.StateFor(user, default) : null;
-            return new MembershipStatus(_room.JoinedSeq(user), Head, _members, state) { ReadsFrom = _room.ReadsFrom(user), IsClosed = _room.IsClosed };
+            return new MembershipStatus(_room.JoinedSeq(user), Head, _members, state)
+            {
+                ReadsFrom = _room.ReadsFrom(user),
+                IsClosed = _room.IsClosed,
+            };
         }
     }
 
@@ -81,15 +88,18 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
 
     public void Unfollow(IEntityListener listener)
     {
-        lock (_lock) _listeners.Remove(listener);
+        lock (_lock)
+            _listeners.Remove(listener);
     }
 
     public void Type(string user)
     {
         lock (_lock)
         {
-            if (_room.JoinedSeq(user) == 0) return;
-            foreach (var listener in _listeners) listener.Signalled(new RoomTyping("", user));
+            if (_room.JoinedSeq(user) == 0)
+                return;
+            foreach (var listener in _listeners)
+                listener.Signalled(new RoomTyping("", user));
         }
     }
 
@@ -102,12 +112,14 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             before = [.. _listeners];
             _listeners.Clear();
         }
-        foreach (var listener in before) listener.OwnerGone();
+        foreach (var listener in before)
+            listener.OwnerGone();
     }
 
     public IReadOnlyList<RoomItem> Read(long after, int limit)
     {
-        lock (_lock) return [.. _journal.Skip((int)Math.Clamp(after - _cut, 0, _journal.Count)).Take(limit).Select(Copy)];
+        lock (_lock)
+            return [.. _journal.Skip((int)Math.Clamp(after - _cut, 0, _journal.Count)).Take(limit).Select(Copy)];
     }
 
     /// <summary>Drops all items but the newest ones, as a retention does.</summary>
@@ -124,13 +136,24 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
     /// <summary>Decides, and returns what is to be done when all before it is committed.</summary>
     private Action Handle(RoomCommand command, CommandId id, long after, TaskCompletionSource<RoomReply> answer)
     {
-        if (!_clients.TryGetValue(id.Client, out var client)) client = _clients[id.Client] = new CommandMemory();
-        if (client.Find(id.Sequence) is { } known) return () => answer.SetResult(known);
-        if (client.IsForgotten(id.Sequence)) return TooOld;
+        if (!_clients.TryGetValue(id.Client, out var client))
+            client = _clients[id.Client] = new CommandMemory();
+        if (client.Find(id.Sequence) is { } known)
+            return () => answer.SetResult(known);
+        if (client.IsForgotten(id.Sequence))
+            return TooOld;
         if (after > 0 && !client.HasHandled(after))
-            return () => answer.SetException(new HostException(HostFailure.OutOfOrder, $"Room {name} has not seen the client's command {after}, which must come first; send it again, then this one."));
-        if (command is ChangeCommand change) command = change with { Original = _journal.Find(i => i.Seq == change.Of)?.Event as SaidEvent };
-        if (command is SayCommand { Files.Count: > 0 } say) command = say with { Found = cluster.Files.Waiting(name, say.User, say.Files) };
+            return () =>
+                answer.SetException(
+                    new HostException(
+                        HostFailure.OutOfOrder,
+                        $"Room {name} has not seen the client's command {after}, which must come first; send it again, then this one."
+                    )
+                );
+        if (command is ChangeCommand change)
+            command = change with { Original = _journal.Find(i => i.Seq == change.Of)?.Event as SaidEvent };
+        if (command is SayCommand { Files.Count: > 0 } say)
+            command = say with { Found = cluster.Files.Waiting(name, say.User, say.Files) };
         var decision = _room.Decide(command, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         if (decision.Event is null)
         {
@@ -144,28 +167,49 @@ internal sealed class MemoryRoom(string name, MemoryCluster cluster)
             };
             return () => answer.SetResult(refusal);
         }
-        if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered) return TooOld; // A later one took effect: now it would turn their order round.
+        if (client.HasHandled(id.Sequence) && after != IRoomHost.Unordered)
+            return TooOld; // A later one took effect: now it would turn their order round.
         var item = new RoomItem(++_decided, decision.Event, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         var changes = _room.Apply(item.Event, item.Seq);
         item.MembersAfter = _room.Members;
-        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None
-            ? item.Seq : 0, _room.Members)
-        { ReadsFrom = _room.ReadsFrom(command.User), Starts = decision.Starts };
-        if (decision.Refusal == RoomRefusal.None) client.Executed(id.Sequence, reply);
-        else client.Handled(id.Sequence);
+        var reply = new RoomReply(decision.Refusal, decision.Refusal == RoomRefusal.None ? item.Seq : 0, _room.Members)
+        {
+            ReadsFrom = _room.ReadsFrom(command.User),
+            Starts = decision.Starts,
+        };
+        if (decision.Refusal == RoomRefusal.None)
+            client.Executed(id.Sequence, reply);
+        else
+            client.Handled(id.Sequence);
         return () =>
         {
             _journal.Add(item);
-            if (item.Event is ChangedEvent changed && _journal.FindIndex(i => i.Seq == changed.Of) is >= 0 and var at) _journal[at] = _journal[at] with { Event = changed.Apply((SaidEvent)_journal[at].Event, item.Seq), Encoded = null };
-            if (item.Event is SaidEvent said) cluster.Files.Said(item.Seq, said.Files);
-            if (item.Event is DeletedEvent deleted) cluster.Files.Deleted(name, deleted.Of);
-            foreach (var change in changes) cluster.Lists.Note(name, change, item.Event.User);
+            if (item.Event is ChangedEvent changed && _journal.FindIndex(i => i.Seq == changed.Of) is >= 0 and var at)
+                _journal[at] = _journal[at] with
+                {
+                    Event = changed.Apply((SaidEvent)_journal[at].Event, item.Seq),
+                    Encoded = null,
+                };
+            if (item.Event is SaidEvent said)
+                cluster.Files.Said(item.Seq, said.Files);
+            if (item.Event is DeletedEvent deleted)
+                cluster.Files.Deleted(name, deleted.Of);
+            foreach (var change in changes)
+                cluster.Lists.Note(name, change, item.Event.User);
             _members = reply.Members;
             answer.SetResult(reply);
-            if (IsMute) return;
-            foreach (var listener in _listeners) cluster.Pushes.Send(listener, [Copy(item)]);
+            if (IsMute)
+                return;
+            foreach (var listener in _listeners)
+                cluster.Pushes.Send(listener, [Copy(item)]);
         };
 
-        void TooOld() => answer.SetException(new HostException(HostFailure.TooOld, $"Command {id.Sequence} to room {name} is older than the last 256 commands of its client; whether an earlier copy took effect is not known any more."));
+        void TooOld() =>
+            answer.SetException(
+                new HostException(
+                    HostFailure.TooOld,
+                    $"Command {id.Sequence} to room {name} is older than the last 256 commands of its client; whether an earlier copy took effect is not known any more."
+                )
+            );
     }
 }

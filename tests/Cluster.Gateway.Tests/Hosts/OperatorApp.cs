@@ -21,18 +21,32 @@ internal static class OperatorApp
         add(builder.Services);
         if (withAuthorization)
         {
-            builder.Services.AddAuthentication("Test").AddScheme<AuthenticationSchemeOptions, HeaderSignIn>("Test", null);
+            builder
+                .Services.AddAuthentication("Test")
+                .AddScheme<AuthenticationSchemeOptions, HeaderSignIn>("Test", null);
             builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireRole("operator"));
         }
         return builder.Build();
     }
 
     /// <summary>Whoever names a role has it.</summary>
-    private sealed class HeaderSignIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logs, UrlEncoder encoder) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logs, encoder)
+    private sealed class HeaderSignIn(
+        IOptionsMonitor<AuthenticationSchemeOptions> options,
+        ILoggerFactory logs,
+        UrlEncoder encoder
+    ) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logs, encoder)
     {
-        protected override Task<AuthenticateResult> HandleAuthenticateAsync() => Task.FromResult(
-            AuthenticationHeaderValue.TryParse(Request.Headers.Authorization, out var header) && header.Parameter is { } role
-                ? AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Role, role)], "Test")), "Test"))
-                : AuthenticateResult.NoResult());
+        protected override Task<AuthenticateResult> HandleAuthenticateAsync() =>
+            Task.FromResult(
+                AuthenticationHeaderValue.TryParse(Request.Headers.Authorization, out var header)
+                && header.Parameter is { } role
+                    ? AuthenticateResult.Success(
+                        new AuthenticationTicket(
+                            new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Role, role)], "Test")),
+                            "Test"
+                        )
+                    )
+                    : AuthenticateResult.NoResult()
+            );
     }
 }

@@ -21,8 +21,10 @@ internal sealed class Pushes(int? seed = null)
         {
             void Push() => listener.Committed([.. items.Select(MemoryRoom.Copy)]);
             var fate = _random.Next(6);
-            if (fate > 1) now.Add(Push);
-            if (fate is 1 or 2) _late.Add(Push); // Late, or a second time.
+            if (fate > 1)
+                now.Add(Push);
+            if (fate is 1 or 2)
+                _late.Add(Push); // Late, or a second time.
             if (_late.Count > 0 && _random.Next(3) == 0)
             {
                 var at = _random.Next(_late.Count);
@@ -30,6 +32,7 @@ internal sealed class Pushes(int? seed = null)
                 _late.RemoveAt(at);
             }
         }
-        foreach (var one in now) one();
+        foreach (var one in now)
+            one();
     }
 }

@@ -15,9 +15,13 @@ namespace ActorCluster.Gateway.Tests;
 public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
-    private static readonly JsonSerializerOptions s_json = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    private static readonly JsonSerializerOptions s_json = new()
+    {
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
 
-    public static MatrixTheoryData<HttpTransportType, bool> Clients => new([HttpTransportType.WebSockets, HttpTransportType.LongPolling], [false, true]);
+    public static MatrixTheoryData<HttpTransportType, bool> Clients =>
+        new([HttpTransportType.WebSockets, HttpTransportType.LongPolling], [false, true]);
 
     public async ValueTask InitializeAsync() => await app.StartedAsync();
 
@@ -25,12 +29,26 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Clients))]
-    public async Task A_client_chats_and_resumes_on_another_node_from_its_cursor(HttpTransportType transport, bool isMessagePack)
+    public async Task A_client_chats_and_resumes_on_another_node_from_its_cursor(
+        HttpTransportType transport,
+        bool isMessagePack
+    )
     {
         var room = $"hub {transport} {isMessagePack}";
         await using var one = await ConnectAsync("Pia", 0, transport, isMessagePack);
         await using var two = await ConnectAsync("Pia", 1, transport, isMessagePack);
-        var said = new { room, text = "<b>héllo</b>", key = "k1", data = new { price = 2.5, tags = new[] { "a" }, count = 3 } };
+        var said = new
+        {
+            room,
+            text = "<b>héllo</b>",
+            key = "k1",
+            data = new
+            {
+                price = 2.5,
+                tags = new[] { "a" },
+                count = 3,
+            },
+        };
 
         await CommandAsync(one, "join", new { room });
         Assert.Equal(2, (int)(await CommandAsync(one, "say", said))["seq"]!);
@@ -45,8 +63,22 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
         Assert.Equal("<b>héllo</b>", (string)first[1]["data"]!["text"]!);
         Assert.Equal("""{"price":2.5,"tags":["a"],"count":3}""", first[1]["data"]!["data"]!.ToJsonString());
         Assert.Equal(3, (int)second[1]["data"]!["seq"]!);
-        Assert.Equal([2, 3], (await CommandAsync(two, "history", new { room, before = 4, limit = 2 }))["items"]!.AsArray().Select(item => (int)item!["seq"]!));
-        Assert.Equal("Pia", (string)(await CommandAsync(two, "members", new { room, limit = 5 }))["members"]![0]!["user"]!);
+        Assert.Equal([2, 3], (
+                await CommandAsync(
+                    two,
+                    "history",
+                    new
+                    {
+                        room,
+                        before = 4,
+                        limit = 2,
+                    }
+                )
+            )["items"]!.AsArray().Select(item => (int)item!["seq"]!));
+        Assert.Equal(
+            "Pia",
+            (string)(await CommandAsync(two, "members", new { room, limit = 5 }))["members"]![0]!["user"]!
+        );
     }
 
     [Fact]
@@ -57,7 +89,10 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
         await rooms.SayAsync(room, "Owner", "before Quin came");
         await using var quin = await ConnectAsync("Quin");
         var fields = new { @private = "hub-vault", after = 0 };
-        Assert.Contains("NotInRoom: ", (await Assert.ThrowsAsync<HubException>(() => ListenAsync(quin, fields, 1))).Message);
+        Assert.Contains(
+            "NotInRoom: ",
+            (await Assert.ThrowsAsync<HubException>(() => ListenAsync(quin, fields, 1))).Message
+        );
         await rooms.DoAsync(room, "Owner", RoomAct.Invite, "Quin");
         await CommandAsync(quin, "join", fields);
 
@@ -66,7 +101,8 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
         await foreach (var sent in quin.StreamAsync<JsonElement>("Listen", fields, limit.Token))
         {
             seen.Add($"{sent.GetProperty("event")} {sent.GetProperty("cursor").GetString()!.Split('-')[0]}");
-            if (seen.Count != 2) continue;
+            if (seen.Count != 2)
+                continue;
             await rooms.DoAsync(room, "Owner", RoomAct.Remove, "Quin");
             await rooms.SayAsync(room, "Owner", "after Quin left");
         }
@@ -79,18 +115,29 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
     [InlineData("say", """{"room":"hub faults"}""", "BadCommand: say needs a text")]
     [InlineData("say", """{"room":"hub faults","text":"\ud800"}""", "BadCommand: The fields have half")]
     [InlineData("say", """{"room":"hub faults","text":"","key":" "}""", "BadCommand: An idempotency key")]
-    [InlineData("say", """{"room":"hub faults","text":"","data":[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]}""", "DataTooDeep: ")]
+    [InlineData(
+        "say",
+        """{"room":"hub faults","text":"","data":[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]}""",
+        "DataTooDeep: "
+    )]
     [InlineData("say", """{"direct":"outage","text":""}""", " (retry): ")]
     [InlineData("join", "lobby", "BadCommand: The fields must be an object")]
     [InlineData("join", """{"room":"\u0001node"}""", "BadRoomName: ")]
     [InlineData("typing", """{"room":"hub faults"}""", "BadCommand: The hub has no typing")]
     [InlineData("shout", null, "BadCommand: Unknown cmd")]
     [InlineData(null, null, "BadCommand: Unknown cmd")]
-    public async Task Bad_input_fails_the_call_with_its_code_and_the_connection_stays(string? name, string? fields, string expected)
+    public async Task Bad_input_fails_the_call_with_its_code_and_the_connection_stays(
+        string? name,
+        string? fields,
+        string expected
+    )
     {
         await using var rae = await ConnectAsync("Rae");
 
-        Assert.Contains(expected, (await Assert.ThrowsAsync<HubException>(() => CommandAsync(rae, name, fields))).Message);
+        Assert.Contains(
+            expected,
+            (await Assert.ThrowsAsync<HubException>(() => CommandAsync(rae, name, fields))).Message
+        );
 
         Assert.NotNull((await CommandAsync(rae, "rooms", null))["rooms"]);
     }
@@ -113,10 +160,15 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
     [Theory]
     [InlineData(false, null, HttpStatusCode.Unauthorized)]
     [InlineData(true, "https://evil.example", HttpStatusCode.Forbidden)]
-    public async Task A_stranger_or_a_page_of_another_origin_cannot_connect(bool isSignedIn, string? origin, HttpStatusCode expected)
+    public async Task A_stranger_or_a_page_of_another_origin_cannot_connect(
+        bool isSignedIn,
+        string? origin,
+        HttpStatusCode expected
+    )
     {
         using var http = app.Http(isSignedIn ? app.Token("Tom") : null);
-        if (origin is not null) http.DefaultRequestHeaders.Add("Origin", origin);
+        if (origin is not null)
+            http.DefaultRequestHeaders.Add("Origin", origin);
 
         Assert.Equal(expected, (await http.PostAsync("/hubs/rooms/negotiate?negotiateVersion=1", null)).StatusCode);
         Assert.Equal(expected, (await http.GetAsync("/hubs/rooms")).StatusCode);
@@ -127,7 +179,12 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
     [InlineData("Val", HttpTransportType.LongPolling, 4, "reconnecting")]
     [InlineData("Signed out of the hub", HttpTransportType.WebSockets, 3_600, "closed")]
     [Trait(Needs.Name, Needs.Time)]
-    public async Task A_connection_ends_with_its_sign_in(string user, HttpTransportType transport, int seconds, string expected)
+    public async Task A_connection_ends_with_its_sign_in(
+        string user,
+        HttpTransportType transport,
+        int seconds,
+        string expected
+    )
     {
         await (await ConnectAsync("Warm", 1, transport)).DisposeAsync(); // A process's first connection may take longer than the token lasts.
         await using var client = await ConnectAsync(user, 1, transport, lasts: TimeSpan.FromSeconds(seconds));
@@ -156,10 +213,12 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
         await client.DisposeAsync();
         await OnlineAsync();
 
-        Task OnlineAsync(params string[] expected) => Eventually.IsAsync(
-            $"[{string.Join(' ', expected)}] is online",
-            async () => (await app.Get<IPresence>().OnlineAsync([user, "Unwanted"])).SequenceEqual(expected),
-            () => "others");
+        Task OnlineAsync(params string[] expected) =>
+            Eventually.IsAsync(
+                $"[{string.Join(' ', expected)}] is online",
+                async () => (await app.Get<IPresence>().OnlineAsync([user, "Unwanted"])).SequenceEqual(expected),
+                () => "others"
+            );
     }
 
     private static async Task<JsonNode> CommandAsync(HubConnection hub, string? name, object? fields) =>
@@ -172,19 +231,30 @@ public sealed class RoomHubTests(TokenApp app) : IAsyncLifetime
         await foreach (var sent in hub.StreamAsync<object>("Listen", fields, limit.Token))
         {
             events.Add(JsonSerializer.SerializeToNode(sent, s_json)!);
-            if (events.Count == count) break;
+            if (events.Count == count)
+                break;
         }
         return events;
     }
 
     private async Task<HubConnection> ConnectAsync(
-        string user, int node = 0, HttpTransportType transport = HttpTransportType.WebSockets, bool isMessagePack = false, TimeSpan? lasts = null,
-        string hub = "rooms")
+        string user,
+        int node = 0,
+        HttpTransportType transport = HttpTransportType.WebSockets,
+        bool isMessagePack = false,
+        TimeSpan? lasts = null,
+        string hub = "rooms"
+    )
     {
         var token = app.Token(user, lasts);
-        var builder = new HubConnectionBuilder().WithAutomaticReconnect()
-            .WithUrl(new Uri(app.Url(node), $"/hubs/{hub}"), transport, http => http.AccessTokenProvider = () => Task.FromResult<string?>(token));
-        var connection = (isMessagePack ? builder.AddMessagePackProtocol() : builder.AddJsonProtocol(TokenApp.WithReflection)).Build();
+        var builder = new HubConnectionBuilder()
+            .WithAutomaticReconnect()
+            .WithUrl(new Uri(app.Url(node), $"/hubs/{hub}"), transport, http =>
+                http.AccessTokenProvider = () => Task.FromResult<string?>(token)
+            );
+        var connection = (
+            isMessagePack ? builder.AddMessagePackProtocol() : builder.AddJsonProtocol(TokenApp.WithReflection)
+        ).Build();
         await connection.StartAsync();
         return connection;
     }

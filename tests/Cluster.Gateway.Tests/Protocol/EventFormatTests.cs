@@ -14,10 +14,26 @@ public sealed class EventFormatTests
 {
     /// <summary>Properties of events that only the rooms need. Any other property must show in the formats.</summary>
     private static readonly string[] s_internal =
-        ["IsAttended", "IsOwned", "IsAdmin", "IsGuest", "IsReplaced", "Device", "UpTo", "IsOfAudience", "IsMove", "Zone", "EndedBy"];
+    [
+        "IsAttended",
+        "IsOwned",
+        "IsAdmin",
+        "IsGuest",
+        "IsReplaced",
+        "Device",
+        "UpTo",
+        "IsOfAudience",
+        "IsMove",
+        "Zone",
+        "EndedBy",
+    ];
 
     private static readonly Type[] s_types =
-        [.. typeof(RoomEvent).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(RoomEvent)) && !type.IsAbstract)];
+    [
+        .. typeof(RoomEvent)
+            .Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(RoomEvent)) && !type.IsAbstract),
+    ];
 
     public static TheoryData<string> Types => [.. s_types.Select(type => type.Name)];
 
@@ -31,10 +47,14 @@ public sealed class EventFormatTests
             var webhook = Without(WebhookOf(happened)["data"]!, "room", "seq", "user");
             var export = Without(ExportOf(happened), "room", "conference", "seq", "at", "kind");
 
-            if (item["act"] is null) webhook.Remove("act");
-            if (export["act"] is { } act) export["act"] = JsonNamingPolicy.CamelCase.ConvertName((string)act!);
-            if (export["attachments"] is { } files) export["files"] = files.DeepClone();
-            if (export["reply"] is not null) export.Remove("of");
+            if (item["act"] is null)
+                webhook.Remove("act");
+            if (export["act"] is { } act)
+                export["act"] = JsonNamingPolicy.CamelCase.ConvertName((string)act!);
+            if (export["attachments"] is { } files)
+                export["files"] = files.DeepClone();
+            if (export["reply"] is not null)
+                export.Remove("of");
             AssertSame(item, webhook);
             AssertSame(item, Without(export, "attachments"));
         }
@@ -44,7 +64,11 @@ public sealed class EventFormatTests
     [MemberData(nameof(Types))]
     public void A_webhook_tells_each_change_of_a_room_by_its_act(string type) =>
         Assert.All(Samples(type, isFull: false).Select(WebhookOf), body =>
-            Assert.Equal(((string)body["type"]!).EndsWith(".changed", StringComparison.Ordinal), body["data"]!["act"] is not null));
+            Assert.Equal(
+                ((string)body["type"]!).EndsWith(".changed", StringComparison.Ordinal),
+                body["data"]!["act"] is not null
+            )
+        );
 
     [Theory]
     [MemberData(nameof(Types))]
@@ -52,12 +76,15 @@ public sealed class EventFormatTests
     {
         var properties = SettableOf(s_types.Single(known => known.Name == type));
 
-        var hidden = properties.Where(property => Samples(type, isFull: false).All(happened =>
-        {
-            var changed = happened with { };
-            property.SetValue(changed, ValueOf(property.PropertyType, "other", isFull: true));
-            return JsonNode.DeepEquals(ItemOf(happened), ItemOf(changed));
-        }));
+        var hidden = properties.Where(property =>
+            Samples(type, isFull: false)
+                .All(happened =>
+                {
+                    var changed = happened with { };
+                    property.SetValue(changed, ValueOf(property.PropertyType, "other", isFull: true));
+                    return JsonNode.DeepEquals(ItemOf(happened), ItemOf(changed));
+                })
+        );
 
         Assert.Empty(hidden.Select(property => property.Name).Except(s_internal));
     }
@@ -68,19 +95,24 @@ public sealed class EventFormatTests
         var said = new SaidEvent("ann", "hi") { Reply = 3, Files = [new("9f", "a:b.png", "image/png", 5)] };
         const string Files = """[{"id":"9f","name":"a:b.png","type":"image/png","bytes":5}]""";
 
-        AssertSame($$"""{"seq":7,"kind":"message","user":"ann","text":"hi","reply":3,"files":{{Files}},"at":1500}""", ItemOf(said));
+        AssertSame(
+            $$"""{"seq":7,"kind":"message","user":"ann","text":"hi","reply":3,"files":{{Files}},"at":1500}""",
+            ItemOf(said)
+        );
         AssertSame(
             $$$"""
             {"type":"message.sent","timestamp":"1970-01-01T00:00:01.5Z",
              "data":{"room":{"kind":"public","name":"lobby"},"seq":7,"user":"ann","text":"hi","files":{{{Files}}},"reply":3}}
             """,
-            WebhookOf(said));
+            WebhookOf(said)
+        );
         AssertSame(
             $$"""
             {"room":"lobby","seq":7,"at":"1970-01-01T00:00:01.5+00:00","kind":"message","of":3,"reply":3,"text":"hi",
              "files":["files/9f/a_b.png"],"attachments":{{Files}}}
             """,
-            ExportOf(said));
+            ExportOf(said)
+        );
     }
 
     [Fact]
@@ -118,9 +150,11 @@ public sealed class EventFormatTests
         Assert.Equal(new FeedEvent("lobby", read.Entry), read);
     }
 
-    private static string RoomOf(RoomEvent happened) => happened is ConferenceEvent ? ConferenceKey.Of("call") : "lobby";
+    private static string RoomOf(RoomEvent happened) =>
+        happened is ConferenceEvent ? ConferenceKey.Of("call") : "lobby";
 
-    private static JsonNode ItemOf(RoomEvent happened) => JsonNode.Parse(ServerFrames.Item(new RoomItem(7, happened, 1_500)))!;
+    private static JsonNode ItemOf(RoomEvent happened) =>
+        JsonNode.Parse(ServerFrames.Item(new RoomItem(7, happened, 1_500)))!;
 
     private static JsonNode WebhookOf(RoomEvent happened) =>
         JsonNode.Parse(WebhookBody.Of(FeedEvent.Of(RoomOf(happened), new RoomItem(7, happened, 1_500))))!;
@@ -128,57 +162,74 @@ public sealed class EventFormatTests
     private static JsonNode ExportOf(RoomEvent happened)
     {
         var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer)) ExportJson.WriteEvent(json, RoomOf(happened), new RoomItem(7, happened, 1_500));
+        using (var json = new Utf8JsonWriter(buffer))
+            ExportJson.WriteEvent(json, RoomOf(happened), new RoomItem(7, happened, 1_500));
         return JsonNode.Parse(buffer.WrittenSpan)!;
     }
 
     private static JsonObject Without(JsonNode node, params string[] fields)
     {
-        foreach (var field in fields) node.AsObject().Remove(field);
+        foreach (var field in fields)
+            node.AsObject().Remove(field);
         return node.AsObject();
     }
 
     private static void AssertSame(string expected, JsonNode found) => AssertSame(JsonNode.Parse(expected)!, found);
 
     private static void AssertSame(JsonNode expected, JsonNode found) =>
-        Assert.True(JsonNode.DeepEquals(expected, found), $"Expected {expected.ToJsonString()}; found {found.ToJsonString()}");
+        Assert.True(
+            JsonNode.DeepEquals(expected, found),
+            $"Expected {expected.ToJsonString()}; found {found.ToJsonString()}"
+        );
 
     /// <summary>An event with all properties set or all empty, once for each of its acts.</summary>
     private static List<RoomEvent> Samples(string type, bool isFull)
     {
         var sample = (RoomEvent)ValueOf(s_types.Single(known => known.Name == type), "", isFull);
-        if (sample.GetType().GetProperty("Act") is not { } act) return [sample];
+        if (sample.GetType().GetProperty("Act") is not { } act)
+            return [sample];
         return
         [
-            .. Enum.GetValues(act.PropertyType).Cast<object>().Select(value =>
-            {
-                var copy = sample with { };
-                act.SetValue(copy, value);
-                return copy;
-            }),
+            .. Enum.GetValues(act.PropertyType)
+                .Cast<object>()
+                .Select(value =>
+                {
+                    var copy = sample with { };
+                    act.SetValue(copy, value);
+                    return copy;
+                }),
         ];
     }
 
-    private static IEnumerable<PropertyInfo> SettableOf(Type type) => type.GetProperties().Where(property => property.CanWrite);
+    private static IEnumerable<PropertyInfo> SettableOf(Type type) =>
+        type.GetProperties().Where(property => property.CanWrite);
 
     /// <summary>Texts are JSON, because some properties hold that.</summary>
     private static object ValueOf(Type declared, string name, bool isFull)
     {
         var type = Nullable.GetUnderlyingType(declared) ?? declared;
-        if (type == typeof(string)) return isFull ? $"\"{name}\"" : "";
-        if (type == typeof(DateTimeOffset)) return DateTimeOffset.FromUnixTimeMilliseconds(isFull ? 9_000 : 0);
-        if (type.IsEnum) return Enum.ToObject(type, isFull ? 1 : 0);
-        if (type.IsPrimitive) return Convert.ChangeType(isFull ? name.Length : 0, type, null);
+        if (type == typeof(string))
+            return isFull ? $"\"{name}\"" : "";
+        if (type == typeof(DateTimeOffset))
+            return DateTimeOffset.FromUnixTimeMilliseconds(isFull ? 9_000 : 0);
+        if (type.IsEnum)
+            return Enum.ToObject(type, isFull ? 1 : 0);
+        if (type.IsPrimitive)
+            return Convert.ChangeType(isFull ? name.Length : 0, type, null);
         if (type.IsInterface)
         {
             var list = Array.CreateInstance(type.GenericTypeArguments[0], isFull ? 1 : 0);
-            if (isFull) list.SetValue(ValueOf(type.GenericTypeArguments[0], name, isFull), 0);
+            if (isFull)
+                list.SetValue(ValueOf(type.GenericTypeArguments[0], name, isFull), 0);
             return list;
         }
 
         var constructor = type.GetConstructors()[0];
-        var value = constructor.Invoke([.. constructor.GetParameters().Select(one => ValueOf(one.ParameterType, one.Name!, isFull))]);
-        foreach (var property in SettableOf(type)) property.SetValue(value, ValueOf(property.PropertyType, property.Name, isFull));
+        var value = constructor.Invoke([
+            .. constructor.GetParameters().Select(one => ValueOf(one.ParameterType, one.Name!, isFull)),
+        ]);
+        foreach (var property in SettableOf(type))
+            property.SetValue(value, ValueOf(property.PropertyType, property.Name, isFull));
         return value;
     }
 }

@@ -71,7 +71,8 @@ public sealed class FieldCheckTests
     [InlineData("rooms", "'limit':20,'page':1")]
     [InlineData("search", "'text':'a','limit':5,'after':0,'behind':'','since':1,'until':9007199254740991")]
     [InlineData("ping", "'room':5,'private':true")]
-    public void Fields_that_change_nothing_are_ignored(string command, string fields) => Assert.Null(FaultOf(command, fields));
+    public void Fields_that_change_nothing_are_ignored(string command, string fields) =>
+        Assert.Null(FaultOf(command, fields));
 
     [Fact]
     public void A_rejected_command_keeps_its_place_in_the_order() =>
@@ -82,11 +83,14 @@ public sealed class FieldCheckTests
         Assert.InRange(FaultOf("setData", $"'room':'r','{new string('x', 60_000)}':1")!.Length, 1, 300);
 
     private static ClientFrame Parse(string command, string fields) =>
-        ClientFrame.Parse(Encoding.UTF8.GetBytes($"{{'op':'cmd','id':7,'cmd':'{command}',{fields}}}".Replace('\'', '"')));
+        ClientFrame.Parse(
+            Encoding.UTF8.GetBytes($"{{'op':'cmd','id':7,'cmd':'{command}',{fields}}}".Replace('\'', '"'))
+        );
 
-    private static string? FaultOf(string command, string fields) => Parse(command, fields) switch
-    {
-        ClientFrame.Command read => CommandBindings.Find(command)!.Check(read)?.Message,
-        var other => Assert.IsType<ClientFrame.BadCommand>(other).Why,
-    };
+    private static string? FaultOf(string command, string fields) =>
+        Parse(command, fields) switch
+        {
+            ClientFrame.Command read => CommandBindings.Find(command)!.Check(read)?.Message,
+            var other => Assert.IsType<ClientFrame.BadCommand>(other).Why,
+        };
 }

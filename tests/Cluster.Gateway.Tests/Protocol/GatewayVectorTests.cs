@@ -5,7 +5,9 @@ namespace ActorCluster.Gateway.Tests;
 /// <summary>The gateway's half of the conformance vectors.</summary>
 public class GatewayVectorTests(SharedNode shared) : IClassFixture<SharedNode>
 {
-    private static readonly JsonArray Frames = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!.AsArray();
+    private static readonly JsonArray Frames = JsonNode
+        .Parse(File.ReadAllText(Path.Combine(Repository.Vectors, "server-frames.json")))!
+        .AsArray();
 
     public static TheoryData<string> Names => [.. Frames.Select(f => (string)f!["name"]!)];
 
@@ -15,14 +17,24 @@ public class GatewayVectorTests(SharedNode shared) : IClassFixture<SharedNode>
     {
         var vector = Frames.Single(f => (string)f!["name"]! == name)!;
         var first = (bool?)vector["first"] == true;
-        await using var client = first ? await RawClient.OpenAsync(shared.Url, "vector") : await RawClient.GreetAsync(shared.Url, "vector");
+        await using var client = first
+            ? await RawClient.OpenAsync(shared.Url, "vector")
+            : await RawClient.GreetAsync(shared.Url, "vector");
         await client.SendAsync((string)vector["send"]!);
         var answer = await client.NextAsync();
         Assert.NotNull(answer);
         foreach (var (field, expected) in vector["expect"]!.AsObject())
-            Assert.True(JsonNode.DeepEquals(expected, answer[field]), $"Expected {vector["expect"]!.ToJsonString()}; found {answer.ToJsonString()}");
+            Assert.True(
+                JsonNode.DeepEquals(expected, answer[field]),
+                $"Expected {vector["expect"]!.ToJsonString()}; found {answer.ToJsonString()}"
+            );
         Assert.InRange(((string)answer["message"]!).Length, 10, 300);
-        if (first) Assert.Empty(await client.RestAsync()); // A bye is the end.
-        else Assert.Equal("ok", (string?)(await client.AskAsync(900, "\"cmd\":\"presence\",\"users\":[\"nobody\"]"))["op"]); // Anything else is not.
+        if (first)
+            Assert.Empty(await client.RestAsync()); // A bye is the end.
+        else
+            Assert.Equal(
+                "ok",
+                (string?)(await client.AskAsync(900, "\"cmd\":\"presence\",\"users\":[\"nobody\"]"))["op"]
+            ); // Anything else is not.
     }
 }

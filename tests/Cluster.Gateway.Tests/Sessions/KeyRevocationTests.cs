@@ -19,15 +19,22 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
     [Fact]
     public async Task A_whole_node_that_has_just_started_revokes_the_tokens_of_another()
     {
-        await using var ann = await RealNode.StartAsync(_folder, "ann", after: services => services.AddDataProtection().PersistKeysToCluster());
+        await using var ann = await RealNode.StartAsync(_folder, "ann", after: services =>
+            services.AddDataProtection().PersistKeysToCluster()
+        );
         var tokens = ann.Get<IDataProtectionProvider>().CreateProtector("tokens");
         var token = tokens.Protect("eve");
-        await using var bob = await RealNode.StartAsync(_folder, "bob", after: services => services.AddDataProtection().PersistKeysToCluster());
+        await using var bob = await RealNode.StartAsync(_folder, "bob", after: services =>
+            services.AddDataProtection().PersistKeysToCluster()
+        );
 
         bob.Get<IKeyManager>().RevokeAllKeys(DateTimeOffset.UtcNow);
 
         await Eventually.IsAsync("ann rejects the token", () => !Accepts(tokens, token), () => "it is accepted");
-        Assert.Equal("kim", bob.Get<IDataProtectionProvider>().CreateProtector("tokens").Unprotect(tokens.Protect("kim")));
+        Assert.Equal(
+            "kim",
+            bob.Get<IDataProtectionProvider>().CreateProtector("tokens").Unprotect(tokens.Protect("kim"))
+        );
     }
 
     [Fact]
@@ -54,7 +61,8 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
     public async Task A_node_has_stopped_only_when_its_query_for_keys_has_ended()
     {
         Func<Task> reach = () => Task.CompletedTask;
-        TaskCompletionSource asked = new(), answered = new();
+        TaskCompletionSource asked = new(),
+            answered = new();
         Node(Store with { Reach = () => reach() }).Tokens.Protect("eve");
         reach = () =>
         {
@@ -73,15 +81,19 @@ public sealed class SqliteKeyRevocationTests : KeyRevocationTests
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        using (var pooled = new SqliteConnection(Store.ConnectionString)) SqliteConnection.ClearPool(pooled);
+        using (var pooled = new SqliteConnection(Store.ConnectionString))
+            SqliteConnection.ClearPool(pooled);
         _folder.Dispose();
     }
 }
 
 [Trait("Needs", "postgres")]
-public sealed class PostgresKeyRevocationTests(PostgresServer server) : KeyRevocationTests, IClassFixture<PostgresServer>
+public sealed class PostgresKeyRevocationTests(PostgresServer server)
+    : KeyRevocationTests,
+        IClassFixture<PostgresServer>
 {
-    internal override StoreAddress Store => field ??= server.Store(PostgresServer.NewSchema(), @"Options=-c default_transaction_isolation=serializable");
+    internal override StoreAddress Store =>
+        field ??= server.Store(PostgresServer.NewSchema(), @"Options=-c default_transaction_isolation=serializable");
 }
 
 /// <summary>A node here is what Data Protection has of one: its services, on the shared table.</summary>
@@ -106,7 +118,10 @@ public abstract class KeyRevocationTests : IAsyncLifetime
         keys.RevokeKey(old.KeyId);
 
         Assert.False(Accepts(tokens, token));
-        Assert.Equal([(old.KeyId, true), (created.KeyId, false)], keys.GetAllKeys().Select(key => (key.KeyId, key.IsRevoked)));
+        Assert.Equal(
+            [(old.KeyId, true), (created.KeyId, false)],
+            keys.GetAllKeys().Select(key => (key.KeyId, key.IsRevoked))
+        );
     }
 
     [Fact]
@@ -116,12 +131,18 @@ public abstract class KeyRevocationTests : IAsyncLifetime
 
         var made = await TogetherAsync(managers, keys =>
         {
-            var own = Enumerable.Range(0, 3).Select(_ => keys.CreateNewKey(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(30)).KeyId).ToList();
+            var own = Enumerable
+                .Range(0, 3)
+                .Select(_ => keys.CreateNewKey(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(30)).KeyId)
+                .ToList();
             own.ForEach(id => keys.RevokeKey(id));
             return own;
         });
 
-        Assert.Equal(made.SelectMany(own => own).Order(), Node().Keys.GetAllKeys().Where(key => key.IsRevoked).Select(key => key.KeyId).Order());
+        Assert.Equal(
+            made.SelectMany(own => own).Order(),
+            Node().Keys.GetAllKeys().Where(key => key.IsRevoked).Select(key => key.KeyId).Order()
+        );
     }
 
     [Fact]
@@ -156,16 +177,24 @@ public abstract class KeyRevocationTests : IAsyncLifetime
         var (keys, tokens) = Node();
         var token = tokens.Protect("eve");
         await using var db = await Store.OpenAsync(SessionKind.Writer);
-        var revocation = $"""<revocation version="1"><revocationDate>{DateTimeOffset.UtcNow:o}</revocationDate><key id="*" /></revocation>""";
+        var revocation =
+            $"""<revocation version="1"><revocationDate>{DateTimeOffset.UtcNow:o}</revocationDate><key id="*" /></revocation>""";
 
-        await db.RunAsync($"INSERT INTO {Table} VALUES(2, @data) ON CONFLICT DO NOTHING", ("data", s_box.Close(revocation)));
+        await db.RunAsync(
+            $"INSERT INTO {Table} VALUES(2, @data) ON CONFLICT DO NOTHING",
+            ("data", s_box.Close(revocation))
+        );
 
         await Eventually.IsAsync("the token is rejected", () => !Accepts(tokens, token), () => "it is accepted");
         keys.RevokeKey(keys.GetAllKeys().First().KeyId);
-        var rows = await db.ReadAsync(row => (row.GetInt64(0), row.GetString(1)), $"SELECT number, data FROM {Table} ORDER BY number LIMIT 4");
+        var rows = await db.ReadAsync(
+            row => (row.GetInt64(0), row.GetString(1)),
+            $"SELECT number, data FROM {Table} ORDER BY number LIMIT 4"
+        );
         Assert.Equal(
             ["1 key", "2 revocation", "3 key", "4 revocation"],
-            rows.Select(row => $"{row.Item1} {XElement.Parse(s_box.Open(row.Item2)!.Value.Text).Name}"));
+            rows.Select(row => $"{row.Item1} {XElement.Parse(s_box.Open(row.Item2)!.Value.Text).Name}")
+        );
     }
 
     [Fact]
@@ -174,7 +203,8 @@ public abstract class KeyRevocationTests : IAsyncLifetime
         var (keys, tokens) = Node();
         var token = tokens.Protect("eve");
         var foreign = new EphemeralDataProtectionProvider().CreateProtector("tokens").Protect("kim");
-        await using (var db = await Store.OpenAsync(SessionKind.Writer)) await db.RunAsync($"ALTER TABLE {Table} RENAME TO away");
+        await using (var db = await Store.OpenAsync(SessionKind.Writer))
+            await db.RunAsync($"ALTER TABLE {Table} RENAME TO away");
 
         Assert.Throws<IOException>(() => keys.RevokeAllKeys(DateTimeOffset.UtcNow));
 
@@ -235,14 +265,16 @@ public abstract class KeyRevocationTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await using var db = await Store.OpenAsync(SessionKind.Writer);
-        if (!Store.IsPostgres) await db.RunAsync("PRAGMA journal_mode = WAL");
+        if (!Store.IsPostgres)
+            await db.RunAsync("PRAGMA journal_mode = WAL");
         await db.RunAsync($"CREATE TABLE {Table}(number BIGINT PRIMARY KEY, data TEXT NOT NULL)");
     }
 
     public virtual async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        foreach (var node in _nodes) await node.DisposeAsync();
+        foreach (var node in _nodes)
+            await node.DisposeAsync();
     }
 
     protected static bool Accepts(IDataProtector tokens, string token)
@@ -261,23 +293,35 @@ public abstract class KeyRevocationTests : IAsyncLifetime
     private static async Task<TResult[]> TogetherAsync<T, TResult>(List<T> nodes, Func<T, TResult> call)
     {
         using var start = new Barrier(nodes.Count);
-        return await Task.WhenAll(nodes.Select(node => Task.Factory.StartNew(
-            () =>
-            {
-                start.SignalAndWait();
-                return call(node);
-            },
-            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+        return await Task.WhenAll(
+            nodes.Select(node =>
+                Task.Factory.StartNew(
+                    () =>
+                    {
+                        start.SignalAndWait();
+                        return call(node);
+                    },
+                    CancellationToken.None,
+                    TaskCreationOptions.LongRunning,
+                    TaskScheduler.Default
+                )
+            )
+        );
     }
 
     private protected (IKeyManager Keys, IDataProtector Tokens) Node(StoreAddress? store = null)
     {
         var services = new ServiceCollection();
         services.AddDataProtection().SetApplicationName("tests");
-        services.Configure<KeyManagementOptions>(new KeyRepository(() => store ?? Store, AdminFeature.KeyTable, new(s_box)).UseIn);
+        services.Configure<KeyManagementOptions>(
+            new KeyRepository(() => store ?? Store, AdminFeature.KeyTable, new(s_box)).UseIn
+        );
         SharedKeyRing.AddTo(services);
         var node = services.BuildServiceProvider();
         _nodes.Add(node);
-        return (node.GetRequiredService<IKeyManager>(), node.GetRequiredService<IDataProtectionProvider>().CreateProtector("tokens"));
+        return (
+            node.GetRequiredService<IKeyManager>(),
+            node.GetRequiredService<IDataProtectionProvider>().CreateProtector("tokens")
+        );
     }
 }

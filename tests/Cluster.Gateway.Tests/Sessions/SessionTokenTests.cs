@@ -14,7 +14,9 @@ public class SessionTokenTests
     {
         var token = _tokens.Issue("ada", Client, Now);
         Assert.Equal(Client, _tokens.Check(token, "ada", Now + SessionToken.Lifetime, out _));
-        Assert.Null(_tokens.Check(token, "ada", Now + SessionToken.Lifetime + TimeSpan.FromMilliseconds(1), out var reason));
+        Assert.Null(
+            _tokens.Check(token, "ada", Now + SessionToken.Lifetime + TimeSpan.FromMilliseconds(1), out var reason)
+        );
         Assert.Contains("more than an hour", reason, StringComparison.Ordinal);
     }
 
@@ -22,7 +24,10 @@ public class SessionTokenTests
     public void A_client_may_be_away_for_an_hour_even_if_its_token_was_about_to_be_renewed()
     {
         var token = _tokens.Issue("ada", Client, Now);
-        Assert.Equal(Client, _tokens.Check(token, "ada", Now + GatewayLimits.TokenEvery + TimeSpan.FromHours(1), out _));
+        Assert.Equal(
+            Client,
+            _tokens.Check(token, "ada", Now + GatewayLimits.TokenEvery + TimeSpan.FromHours(1), out _)
+        );
     }
 
     [Theory]
@@ -45,7 +50,10 @@ public class SessionTokenTests
         {
             var forged = token.ToArray();
             forged[bit / 8] ^= (byte)(1 << (bit % 8));
-            Assert.True(_tokens.Check(Base64Url.EncodeToString(forged), "ada", Now, out _) is null, $"Bit {bit} was flipped and the token passed.");
+            Assert.True(
+                _tokens.Check(Base64Url.EncodeToString(forged), "ada", Now, out _) is null,
+                $"Bit {bit} was flipped and the token passed."
+            );
         }
     }
 
@@ -53,7 +61,8 @@ public class SessionTokenTests
     public void A_token_cut_short_or_made_longer_is_refused()
     {
         var token = Base64Url.DecodeFromChars(_tokens.Issue("ada", Client, Now));
-        for (var length = 0; length < token.Length; length++) Assert.Null(_tokens.Check(Base64Url.EncodeToString(token.AsSpan(0, length)), "ada", Now, out _));
+        for (var length = 0; length < token.Length; length++)
+            Assert.Null(_tokens.Check(Base64Url.EncodeToString(token.AsSpan(0, length)), "ada", Now, out _));
         Assert.Null(_tokens.Check(Base64Url.EncodeToString([.. token, 0]), "ada", Now, out _));
     }
 

@@ -14,7 +14,12 @@ internal sealed class ChangingPolicy : RoomPolicy
 
     public void Allow(string room, RoomWish wish) => _rules.TryRemove((room, wish), out _);
 
-    public override ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel) =>
+    public override ValueTask<string?> AuthorizeAsync(
+        ClaimsPrincipal user,
+        RoomWish wish,
+        string room,
+        CancellationToken cancel
+    ) =>
         wish == RoomWish.Read && user.HasClaim("sid", $"barred-from-{room}") ? new("Not with this token.")
         : _rules.TryGetValue((room, wish), out var rule) ? new(rule())
         : default;

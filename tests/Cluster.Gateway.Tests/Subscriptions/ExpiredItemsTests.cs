@@ -45,10 +45,22 @@ public sealed class ExpiredItemsTests(SubscriptionNode node) : IClassFixture<Sub
         await Rooms.SayAsync(_room, "ann", "kept");
         await using var hub = await node.HubAsync("ann");
 
-        Assert.Equal(6, (int?)(await node.HttpAsync("ann", HttpMethod.Get, $"rooms/{_room}/messages?after=2"))["begins"]);
+        Assert.Equal(
+            6,
+            (int?)(await node.HttpAsync("ann", HttpMethod.Get, $"rooms/{_room}/messages?after=2"))["begins"]
+        );
         Assert.Equal(6, (int?)(await node.HttpAsync("ann", HttpMethod.Get, $"rooms/{_room}/messages"))["begins"]);
         Assert.Null((await node.HttpAsync("ann", HttpMethod.Get, $"rooms/{_room}/messages?after=5"))["begins"]);
-        var page = await hub.InvokeAsync<JsonElement>("Command", "history", new { room = _room, after = 2, limit = 10 });
+        var page = await hub.InvokeAsync<JsonElement>(
+            "Command",
+            "history",
+            new
+            {
+                room = _room,
+                after = 2,
+                limit = 10,
+            }
+        );
         Assert.Equal(6, page.GetProperty("begins").GetInt32());
     }
 
@@ -56,7 +68,8 @@ public sealed class ExpiredItemsTests(SubscriptionNode node) : IClassFixture<Sub
     private async Task ExpireAsync(int head)
     {
         await Rooms.JoinAsync(_room, "ann");
-        for (var seq = 2; seq <= head; seq++) await Rooms.SayAsync(_room, "ann", "old");
+        for (var seq = 2; seq <= head; seq++)
+            await Rooms.SayAsync(_room, "ann", "old");
         node.Clock.SetUtcNow(DateTimeOffset.UtcNow + new RoomSettings().JournalAge);
     }
 }

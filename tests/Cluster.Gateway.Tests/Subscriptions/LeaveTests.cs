@@ -31,9 +31,13 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         // If the clock jumps before the leave's own notice arrives, that is passed on as "rooms".
         while ((string?)(frame = await slow.NextAsync())?["op"] is "items" or "rooms")
         {
-            foreach (var item in frame!["items"]?.AsArray() ?? []) Assert.Equal(next++, (long)item!["seq"]!);
+            foreach (var item in frame!["items"]?.AsArray() ?? [])
+                Assert.Equal(next++, (long)item!["seq"]!);
         }
-        Assert.True(next > 602, $"Expected item {next} of 602; found {frame?.ToJsonString() ?? "the end of the connection"}.");
+        Assert.True(
+            next > 602,
+            $"Expected item {next} of 602; found {frame?.ToJsonString() ?? "the end of the connection"}."
+        );
         Assert.Equal(("ok", 603, null), ((string?)frame!["op"], (long)frame["seq"]!, frame["cut"]));
     }
 
@@ -46,7 +50,11 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         await room.Execute(new JoinCommand("ada"), new CommandId(new ClientId(1), 1), 0);
         await room.Execute(new SayCommand("ada", "hi"), new CommandId(new ClientId(1), 2), 1);
         node.Cluster.Unreadable = "a newer release wrote it";
-        await using var client = await RawClient.GreetAsync(node.Url, "ada", """{"op":"hello","v":1,"rooms":[{"room":"r","after":1}]}""");
+        await using var client = await RawClient.GreetAsync(
+            node.Url,
+            "ada",
+            """{"op":"hello","v":1,"rooms":[{"room":"r","after":1}]}"""
+        );
         var left = await client.AskAsync(3, "\"cmd\":\"leave\",\"room\":\"r\"");
         Assert.Equal(("ok", 3, true), ((string?)left["op"], (long)left["seq"]!, (bool?)left["cut"]));
     }
@@ -80,15 +88,21 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         for (var round = 0; round < 100; round++)
         {
             var first = id + 1;
-            foreach (var cmd in new[] { "leave", "leave", "join", "leave", "join" }) await Send(cmd);
+            foreach (var cmd in new[] { "leave", "leave", "join", "leave", "join" })
+                await Send(cmd);
             await Send("say", $",\"text\":\"round {round}\"");
             var answered = new List<long>();
-            for (var shown = false; !shown || answered.Count < 6;)
+            for (var shown = false; !shown || answered.Count < 6; )
             {
                 var frame = await client.NextAsync();
-                Assert.True(frame is not null && (string)frame["op"]! is "ok" or "items", $"Round {round}: expected answers and items; found {frame?.ToJsonString() ?? "the end"} after the answers {string.Join(',', answered)}.");
-                if (frame!["items"] is JsonArray items) shown |= items.Any(i => (string?)i!["text"] == $"round {round}");
-                else answered.Add((long)frame["id"]!);
+                Assert.True(
+                    frame is not null && (string)frame["op"]! is "ok" or "items",
+                    $"Round {round}: expected answers and items; found {frame?.ToJsonString() ?? "the end"} after the answers {string.Join(',', answered)}."
+                );
+                if (frame!["items"] is JsonArray items)
+                    shown |= items.Any(i => (string?)i!["text"] == $"round {round}");
+                else
+                    answered.Add((long)frame["id"]!);
             }
             var ofRoomState = answered.Where(a => a < id).ToList();
             Assert.Equal(Enumerable.Range((int)first, 5).Select(i => (long)i), ofRoomState);
@@ -97,7 +111,9 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         Task Send(string cmd, string more = "")
         {
             id++;
-            return client.SendAsync($"{{\"op\":\"cmd\",\"id\":{id},\"prev\":{id - 1},\"cmd\":\"{cmd}\",\"room\":\"{_room}\"{more}}}");
+            return client.SendAsync(
+                $"{{\"op\":\"cmd\",\"id\":{id},\"prev\":{id - 1},\"cmd\":\"{cmd}\",\"room\":\"{_room}\"{more}}}"
+            );
         }
     }
 
@@ -108,30 +124,50 @@ public class LeaveTests(SharedNode shared) : IClassFixture<SharedNode>
         await using (var first = await RawClient.GreetAsync(Url, "again"))
         {
             token = first.Token;
-            foreach (var (id, cmd) in new[] { (1, "join"), (2, "leave"), (3, "join") }) await first.AskAsync(id, Room(cmd));
+            foreach (var (id, cmd) in new[] { (1, "join"), (2, "leave"), (3, "join") })
+                await first.AskAsync(id, Room(cmd));
         }
         for (var round = 0; round < 20; round++)
         {
             // Repeats are answered from the journal, what is new from memory: the one may be known before the other.
-            await using var client = await RawClient.GreetAsync(Url, "again", $$"""{"op":"hello","v":1,"token":"{{token}}","rooms":[{"room":"{{_room}}","after":1}]}""");
+            await using var client = await RawClient.GreetAsync(
+                Url,
+                "again",
+                $$"""{"op":"hello","v":1,"token":"{{token}}","rooms":[{"room":"{{_room}}","after":1}]}"""
+            );
             token = client.Token;
             var next = 4 + (3 * round);
-            foreach (var (id, prev, cmd) in new[] { (2, 0, "leave"), (3, 2, "join"), (next, 3, "leave"), (next + 1, next, "join") })
+            foreach (
+                var (id, prev, cmd) in new[]
+                {
+                    (2, 0, "leave"),
+                    (3, 2, "join"),
+                    (next, 3, "leave"),
+                    (next + 1, next, "join"),
+                }
+            )
                 await client.SendAsync($"{{\"op\":\"cmd\",\"id\":{id},\"prev\":{prev},{Room(cmd)}}}");
             var answered = new List<long>();
             while (answered.Count < 4)
             {
                 var frame = await client.NextAsync();
-                Assert.True(frame is not null && (string)frame["op"]! is "ok" or "items" or "left", $"Round {round}: expected four answers; found {frame?.ToJsonString() ?? "the end"} after {string.Join(',', answered)}.");
-                if ((string)frame!["op"]! == "ok") answered.Add((long)frame["id"]!);
+                Assert.True(
+                    frame is not null && (string)frame["op"]! is "ok" or "items" or "left",
+                    $"Round {round}: expected four answers; found {frame?.ToJsonString() ?? "the end"} after {string.Join(',', answered)}."
+                );
+                if ((string)frame!["op"]! == "ok")
+                    answered.Add((long)frame["id"]!);
             }
             Assert.Equal([2, 3, next, next + 1], answered);
             // Its item may come before its ok.
             await client.SendAsync($"{{\"op\":\"cmd\",\"id\":{next + 2},{Room("say")},\"text\":\"round {round}\"}}");
-            for (var (isAnswered, isShown) = (false, false); !isAnswered || !isShown;)
+            for (var (isAnswered, isShown) = (false, false); !isAnswered || !isShown; )
             {
                 var frame = await client.NextAsync();
-                Assert.True(frame is not null && (string)frame["op"]! is "ok" or "items" or "left", $"Round {round}: expected the ok and the item of a say; found {frame?.ToJsonString() ?? "the end of the connection"}.");
+                Assert.True(
+                    frame is not null && (string)frame["op"]! is "ok" or "items" or "left",
+                    $"Round {round}: expected the ok and the item of a say; found {frame?.ToJsonString() ?? "the end of the connection"}."
+                );
                 isAnswered |= (string)frame!["op"]! == "ok";
                 isShown |= frame["items"] is JsonArray items && items.Any(i => (string?)i!["text"] == $"round {round}");
             }

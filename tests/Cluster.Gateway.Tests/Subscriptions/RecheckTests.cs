@@ -21,7 +21,9 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
 
     [Theory]
     [MemberData(nameof(Transports))]
-    public async Task A_recheck_ends_the_subscription_that_the_policy_rejects_and_the_membership_stays(StreamTransport transport)
+    public async Task A_recheck_ends_the_subscription_that_the_policy_rejects_and_the_membership_stays(
+        StreamTransport transport
+    )
     {
         await JoinAndSayAsync();
         await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
@@ -58,7 +60,10 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await using var client = await RawClient.GreetAsync(node.Url, _user);
         var recheck = RecheckDuringNextReadAsync(_room);
 
-        Assert.Equal("ok", (string?)(await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\",\"newest\":5"))["op"]);
+        Assert.Equal(
+            "ok",
+            (string?)(await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\",\"newest\":5"))["op"]
+        );
 
         Assert.Equal("NotAllowed", (string?)(await client.NextAsync("left"))["code"]);
         await recheck;
@@ -74,7 +79,12 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await hub.InvokeAsync<JsonElement>("Command", "join", new { conference = _room });
 
         Assert.Equal(0, await recheck);
-        await Eventually.IsAsync("the user has left", async () => !await IsInAsync(conference), () => "a participant", TimeSpan.FromSeconds(10));
+        await Eventually.IsAsync(
+            "the user has left",
+            async () => !await IsInAsync(conference),
+            () => "a participant",
+            TimeSpan.FromSeconds(10)
+        );
     }
 
     [Fact]
@@ -82,11 +92,16 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     public async Task A_recheck_ends_subscriptions_on_all_nodes()
     {
         using var folder = new TempFolder();
-        await using var one = await RealNode.StartAsync(folder, after: services => services.AddSingleton<IRoomPolicy>(node.Policy));
-        await using var two = await RealNode.StartAsync(folder, "node2", after: services => services.AddSingleton<IRoomPolicy>(node.Policy));
+        await using var one = await RealNode.StartAsync(folder, after: services =>
+            services.AddSingleton<IRoomPolicy>(node.Policy)
+        );
+        await using var two = await RealNode.StartAsync(folder, "node2", after: services =>
+            services.AddSingleton<IRoomPolicy>(node.Policy)
+        );
         await using var near = await RawClient.GreetAsync(one.Url, _user);
         await using var far = await RawClient.GreetAsync(two.Url, _user);
-        foreach (var client in (RawClient[])[near, far]) await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
+        foreach (var client in (RawClient[])[near, far])
+            await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
         node.Policy.Forbid(_room, RoomWish.Read);
 
         var result = await one.Get<IClientSessions>().RecheckUserAsync(_user);
@@ -96,7 +111,8 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         foreach (var client in (RawClient[])[near, far])
         {
             var frame = await client.NextAsync();
-            if ((string?)frame!["op"] == "rooms") frame = await client.NextAsync();
+            if ((string?)frame!["op"] == "rooms")
+                frame = await client.NextAsync();
             Assert.Equal(("left", "NotAllowed"), ((string?)frame!["op"], (string?)frame["code"]));
         }
     }
@@ -161,7 +177,11 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await JoinAndSayAsync();
         var mayAnswer = new TaskCompletionSource<string?>();
         node.Policy.Set(_room, RoomWish.Read, () => mayAnswer.Task);
-        await using var client = await RawClient.GreetAsync(node.Url, _user, $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await using var client = await RawClient.GreetAsync(
+            node.Url,
+            _user,
+            $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}"""
+        );
         await client.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave","room":"{{_room}}"}""");
         await client.AskAsync(2, "\"cmd\":\"ping\"");
 
@@ -192,7 +212,9 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await using var client = await RawClient.GreetAsync(node.Url, _user);
         await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
 
-        await client.SendAsync($$"""{"op":"cmd","id":2,"cmd":"renew","accessToken":"{{_user}}/barred-from-{{_room}}"}""");
+        await client.SendAsync(
+            $$"""{"op":"cmd","id":2,"cmd":"renew","accessToken":"{{_user}}/barred-from-{{_room}}"}"""
+        );
 
         Assert.Equal("NotAllowed", (string?)(await client.NextAsync("left"))["code"]);
         await client.NextAsync("ok");
@@ -202,7 +224,11 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     public async Task A_renewal_for_which_the_policy_fails_has_no_effect_and_can_be_retried()
     {
         await JoinAndSayAsync();
-        await using var client = await RawClient.GreetAsync(node.Url, _user, $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await using var client = await RawClient.GreetAsync(
+            node.Url,
+            _user,
+            $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}"""
+        );
         await client.NextAsync("items");
         node.Policy.Set(_room, RoomWish.Read, () => throw new InvalidOperationException("The policy is down."));
 
@@ -214,7 +240,10 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await Rooms.SayAsync(_room, _user, "still allowed");
         Assert.Equal(3, (int?)(await client.NextAsync("items"))["items"]![0]!["seq"]);
         node.Policy.Allow(_room, RoomWish.Read);
-        Assert.Equal("ok", (string?)(await client.AskAsync(2, $"\"cmd\":\"renew\",\"accessToken\":\"{_user}/second\""))["op"]);
+        Assert.Equal(
+            "ok",
+            (string?)(await client.AskAsync(2, $"\"cmd\":\"renew\",\"accessToken\":\"{_user}/second\""))["op"]
+        );
     }
 
     [Fact]
@@ -222,7 +251,10 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
     {
         await node.Get<IConferences>().JoinAsync(_room, _user);
         await node.Get<IChatHost>().Store.SetDisplayNameAsync(_user, "Kim");
-        var guest = new Caller(_user, new ClaimsPrincipal()) { Guest = new GuestLink(_room, Generation: 0, DateTimeOffset.MaxValue) };
+        var guest = new Caller(_user, new ClaimsPrincipal())
+        {
+            Guest = new GuestLink(_room, Generation: 0, DateTimeOffset.MaxValue),
+        };
         var request = new UsersRequest([_user], Text: null, Limit: 0);
         var dispatcher = node.Get<ClusterGateway>().Dispatcher;
         Assert.Single((await dispatcher.DispatchAsync(guest, request)).Value);
@@ -244,7 +276,7 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await client.SendAsync($$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
         await client.SendAsync($$"""{"op":"cmd","id":1,"cmd":"leave","room":"{{_room}}"}""");
 
-        for (string? op = null; op != "ok";)
+        for (string? op = null; op != "ok"; )
         {
             op = (string?)(await client.NextAsync())!["op"];
             Assert.NotEqual("items", op);
@@ -277,5 +309,6 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         return done.Task;
     }
 
-    private async Task<bool> IsInAsync(string key) => (await node.Get<IChatHost>().MembershipAsync(key, _user)).JoinedSeq > 0;
+    private async Task<bool> IsInAsync(string key) =>
+        (await node.Get<IChatHost>().MembershipAsync(key, _user)).JoinedSeq > 0;
 }

@@ -43,7 +43,12 @@ public sealed class RoomRelayTests : IDisposable
         var items = reader.ReadAsync(limit.Token).GetAsyncEnumerator();
 
         var next = Task.Run(async () => await items.MoveNextAsync());
-        await Eventually.IsAsync("the reader has passed them", () => reader.Cursor == 2, () => $"{reader.Cursor}", TimeSpan.FromSeconds(10));
+        await Eventually.IsAsync(
+            "the reader has passed them",
+            () => reader.Cursor == 2,
+            () => $"{reader.Cursor}",
+            TimeSpan.FromSeconds(10)
+        );
         await SayAsync();
 
         Assert.Equal((true, 3), (await next, items.Current.Seq));
@@ -59,7 +64,11 @@ public sealed class RoomRelayTests : IDisposable
         Assert.Equal([1], follower.Read());
         Room.IsMute = false;
         Room.Move();
-        await Eventually.IsAsync("the second item is read", () => follower.Read().Count == 2, () => $"{follower.Read().Count} items");
+        await Eventually.IsAsync(
+            "the second item is read",
+            () => follower.Read().Count == 2,
+            () => $"{follower.Read().Count} items"
+        );
         await SayAsync();
         Assert.Equal([1, 2, 3], follower.Read());
     }
@@ -76,7 +85,11 @@ public sealed class RoomRelayTests : IDisposable
         await Eventually.IsAsync("the fault is told", () => _faults.Count > 0, () => "nothing");
         Assert.Empty(follower.Read());
         _host.Cluster.Unreadable = null;
-        await Eventually.IsAsync("both items are read", () => follower.Read().Count == 2, () => $"{follower.Read().Count} items");
+        await Eventually.IsAsync(
+            "both items are read",
+            () => follower.Read().Count == 2,
+            () => $"{follower.Read().Count} items"
+        );
         Assert.Equal(["Update the node."], _faults);
     }
 
@@ -99,7 +112,10 @@ public sealed class RoomRelayTests : IDisposable
         await SayAsync();
         _host.Erased("eve");
 
-        ((IEntityListener)follower.Relay).Committed([new RoomItem(2, new SaidEvent("eve", "secret"), 0), new RoomItem(3, new SaidEvent("ada", "hi"), 0)]);
+        ((IEntityListener)follower.Relay).Committed([
+            new RoomItem(2, new SaidEvent("eve", "secret"), 0),
+            new RoomItem(3, new SaidEvent("ada", "hi"), 0),
+        ]);
 
         Assert.False(follower.Relay.TryRead(1, [], 10, out _));
         Assert.True(follower.Relay.TryRead(2, [], 10, out _));
@@ -139,7 +155,12 @@ public sealed class RoomRelayTests : IDisposable
         Assert.True(items.Current is { Seq: 2, Event: SaidEvent { IsDeleted: true } });
     }
 
-    private Task SayAsync() => Room.Execute(_said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"), new CommandId(Client, _said), IRoomHost.Unordered);
+    private Task SayAsync() =>
+        Room.Execute(
+            _said++ == 0 ? new JoinCommand("ada") : new SayCommand("ada", "hi"),
+            new CommandId(Client, _said),
+            IRoomHost.Unordered
+        );
 
     private sealed class Follower : IRoomSubscriber
     {

@@ -115,9 +115,11 @@ public class RoomWindowTests
                 {
                     case 0 or 1 or 2:
                         var first = journal.Count;
-                        for (var i = random.Next(1, 6); i > 0; i--) Append(journal, members, random);
+                        for (var i = random.Next(1, 6); i > 0; i--)
+                            Append(journal, members, random);
                         sent.Add([.. journal[first..].Select(Copy)]);
-                        if (random.Next(3) > 0) stream.Committed(sent[^1]);
+                        if (random.Next(3) > 0)
+                            stream.Committed(sent[^1]);
                         break;
                     case 3 when sent.Count > 0:
                         stream.Committed(sent[random.Next(sent.Count)]);
@@ -137,18 +139,27 @@ public class RoomWindowTests
                         readers.Add((stream.Last, stream.Last));
                         break;
                     default:
-                        for (var i = 0; i < readers.Count; i++) readers[i] = Advance(readers[i], random.Next(1, 10));
+                        for (var i = 0; i < readers.Count; i++)
+                            readers[i] = Advance(readers[i], random.Next(1, 10));
                         break;
                 }
             }
             stream.Subscribed(journal.Count, members[^1]);
-            while (stream.IsBehind) Fill(100);
-            Assert.True(stream.Last == journal.Count, $"Seed {seed}, run {run}: the journal ends at {journal.Count}, the stream at {stream.Last}.");
-            Assert.True(stream.Members == members[^1], $"Seed {seed}, run {run}: {members[^1]} members, the stream counts {stream.Members}.");
+            while (stream.IsBehind)
+                Fill(100);
+            Assert.True(
+                stream.Last == journal.Count,
+                $"Seed {seed}, run {run}: the journal ends at {journal.Count}, the stream at {stream.Last}."
+            );
+            Assert.True(
+                stream.Members == members[^1],
+                $"Seed {seed}, run {run}: {members[^1]} members, the stream counts {stream.Members}."
+            );
             foreach (var reader in readers)
             {
                 var at = reader;
-                while (at.After < journal.Count) at = Advance(at, 1000);
+                while (at.After < journal.Count)
+                    at = Advance(at, 1000);
             }
 
             void Fill(int items) => stream.Filled([.. journal.Skip((int)stream.Last).Take(items).Select(Copy)]);
@@ -156,13 +167,21 @@ public class RoomWindowTests
             (long Start, long After) Advance((long Start, long After) reader, int max)
             {
                 var items = new List<RoomItem>();
-                if (!stream.TryRead(reader.After, items, max)) items = [.. journal.Where(i => i.Seq > reader.After && i.Seq <= stream.Last).Take(max)];
+                if (!stream.TryRead(reader.After, items, max))
+                    items = [.. journal.Where(i => i.Seq > reader.After && i.Seq <= stream.Last).Take(max)];
                 var next = reader.After;
                 foreach (var item in items)
                 {
                     Assert.True(item.Seq == next + 1, $"Seed {seed}, run {run}: item {item.Seq} follows {next}.");
-                    Assert.True(item.Event == journal[(int)item.Seq - 1].Event, $"Seed {seed}, run {run}: item {item.Seq} is another than the journal's.");
-                    if (item.MembersAfter is { } counted) Assert.True(counted == members[(int)item.Seq], $"Seed {seed}, run {run}: {members[(int)item.Seq]} members after {item.Seq}; counted {counted}.");
+                    Assert.True(
+                        item.Event == journal[(int)item.Seq - 1].Event,
+                        $"Seed {seed}, run {run}: item {item.Seq} is another than the journal's."
+                    );
+                    if (item.MembersAfter is { } counted)
+                        Assert.True(
+                            counted == members[(int)item.Seq],
+                            $"Seed {seed}, run {run}: {members[(int)item.Seq]} members after {item.Seq}; counted {counted}."
+                        );
                     next = item.Seq;
                 }
                 return (reader.Start, next);
@@ -181,7 +200,14 @@ public class RoomWindowTests
             _ => new SaidEvent(user, $"text {seq}"),
         };
         journal.Add(new RoomItem(seq, happened, seq));
-        members.Add(members[^1] + (happened is JoinedEvent ? 1 : happened is LeftEvent ? -1 : 0));
+        members.Add(
+            members[^1]
+                + (
+                    happened is JoinedEvent ? 1
+                    : happened is LeftEvent ? -1
+                    : 0
+                )
+        );
     }
 
     [Fact]
@@ -189,7 +215,10 @@ public class RoomWindowTests
     {
         var stream = new RoomWindow();
         stream.Subscribed(head: 2_000, count: 3);
-        stream.Committed([new RoomItem(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1), new RoomItem(2_002, new DeletedEvent("ada", 10), 2)]);
+        stream.Committed([
+            new RoomItem(2_001, new EditedEvent("ada", 10, "secret") { Data = "1" }, 1),
+            new RoomItem(2_002, new DeletedEvent("ada", 10), 2),
+        ]);
 
         var items = new List<RoomItem>();
         stream.TryRead(2_000, items, 10);
@@ -202,7 +231,8 @@ public class RoomWindowTests
     private static List<RoomItem> Items(long from, long to)
     {
         var items = new List<RoomItem>();
-        for (var seq = from; seq <= to; seq++) items.Add(new RoomItem(seq, new SaidEvent("ada", $"{seq}"), seq));
+        for (var seq = from; seq <= to; seq++)
+            items.Add(new RoomItem(seq, new SaidEvent("ada", $"{seq}"), seq));
         return items;
     }
 

@@ -30,15 +30,18 @@ public sealed class SubscriptionNode : IAsyncLifetime
 
     internal Uri Url => _node.Url;
 
-    public async ValueTask InitializeAsync() => _node = await RealNode.StartAsync(
-        _folder,
-        after: services => services.AddSingleton<IRoomPolicy>(Policy).AddSignalR().AddJsonProtocol(TokenApp.WithReflection),
-        clock: Clock,
-        map: app =>
-        {
-            app.MapClusterApi();
-            app.MapClusterHub();
-        });
+    public async ValueTask InitializeAsync() =>
+        _node = await RealNode.StartAsync(
+            _folder,
+            after: services =>
+                services.AddSingleton<IRoomPolicy>(Policy).AddSignalR().AddJsonProtocol(TokenApp.WithReflection),
+            clock: Clock,
+            map: app =>
+            {
+                app.MapClusterApi();
+                app.MapClusterHub();
+            }
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -80,7 +83,8 @@ public sealed class SubscriptionNode : IAsyncLifetime
         return new Subscription(events.GetAsyncEnumerator(), limit);
     }
 
-    private static string Describe(string name, JsonNode data) => $"{name} {data["code"] ?? data["seq"] ?? data["after"]}";
+    private static string Describe(string name, JsonNode data) =>
+        $"{name} {data["code"] ?? data["seq"] ?? data["after"]}";
 
     private static async IAsyncEnumerable<string> BySseAsync(Uri url, [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -94,39 +98,50 @@ public sealed class SubscriptionNode : IAsyncLifetime
         }
         await foreach (var sent in SseParser.Create(body).EnumerateAsync(cancel))
         {
-            if (sent.EventType != "ready") yield return Describe(sent.EventType, JsonNode.Parse(sent.Data)!);
+            if (sent.EventType != "ready")
+                yield return Describe(sent.EventType, JsonNode.Parse(sent.Data)!);
         }
     }
 
-    private Uri ApiUrl(string user, string route) => new(Url, $"/api/chat/{route}{(route.Contains('?') ? '&' : '?')}user={user}");
+    private Uri ApiUrl(string user, string route) =>
+        new(Url, $"/api/chat/{route}{(route.Contains('?') ? '&' : '?')}user={user}");
 
     private async IAsyncEnumerable<string> ByWebSocketAsync(string user, string room)
     {
         await using var client = await RawClient.GreetAsync(Url, user, $$"""{"op":"hello","v":1,"rooms":[{{room}}]}""");
         while (await client.NextAsync() is { } frame)
         {
-            if ((string)frame["op"]! is "skip" or "rewind" or "left") yield return Describe((string)frame["op"]!, frame);
-            foreach (var item in frame["items"]?.AsArray() ?? []) yield return Describe("item", item!);
+            if ((string)frame["op"]! is "skip" or "rewind" or "left")
+                yield return Describe((string)frame["op"]!, frame);
+            foreach (var item in frame["items"]?.AsArray() ?? [])
+                yield return Describe("item", item!);
         }
     }
 
-    private async IAsyncEnumerable<string> ByHubAsync(string user, string fields, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<string> ByHubAsync(
+        string user,
+        string fields,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         await using var hub = await HubAsync(user);
         await foreach (var sent in hub.StreamAsync<JsonElement>("Listen", fields, cancel))
         {
             var name = sent.GetProperty("event").GetString()!;
-            if (name != "ready") yield return Describe(name, JsonNode.Parse(sent.GetProperty("data").GetRawText())!);
+            if (name != "ready")
+                yield return Describe(name, JsonNode.Parse(sent.GetProperty("data").GetRawText())!);
         }
     }
 
     /// <summary>It connects when the first event is asked for.</summary>
-    internal sealed class Subscription(IAsyncEnumerator<string> events, CancellationTokenSource limit) : IAsyncDisposable
+    internal sealed class Subscription(IAsyncEnumerator<string> events, CancellationTokenSource limit)
+        : IAsyncDisposable
     {
         public async Task<string> NextAsync(int count = 1)
         {
             List<string> taken = [];
-            while (taken.Count < count && await events.MoveNextAsync()) taken.Add(events.Current);
+            while (taken.Count < count && await events.MoveNextAsync())
+                taken.Add(events.Current);
             return string.Join(", ", taken);
         }
 

@@ -49,7 +49,13 @@ public sealed class SubscriptionTests(SubscriptionNode node) : IClassFixture<Sub
 
         Assert.Equal(
             (true, true, true, false),
-            (await IsInAsync("silent"), await IsInAsync("listener"), await IsInAsync("watcher"), await IsInAsync("gone")));
+            (
+                await IsInAsync("silent"),
+                await IsInAsync("listener"),
+                await IsInAsync("watcher"),
+                await IsInAsync("gone")
+            )
+        );
     }
 
     [Fact]
@@ -57,7 +63,8 @@ public sealed class SubscriptionTests(SubscriptionNode node) : IClassFixture<Sub
     {
         await node.HttpAsync("watcher", HttpMethod.Put, $"conferences/{_room}/members/me");
         await node.HttpAsync("caller", HttpMethod.Put, $"conferences/{_room}/members/me");
-        await using (var watcher = node.Subscribe(StreamTransport.Sse, "watcher", "conference", _room, after: 1)) await watcher.NextAsync();
+        await using (var watcher = node.Subscribe(StreamTransport.Sse, "watcher", "conference", _room, after: 1))
+            await watcher.NextAsync();
         await using (var caller = await RawClient.GreetAsync(node.Url, "caller"))
             await caller.AskAsync(1, $"\"cmd\":\"join\",\"conference\":\"{_room}\"");
 
@@ -69,7 +76,8 @@ public sealed class SubscriptionTests(SubscriptionNode node) : IClassFixture<Sub
                 return !await IsInAsync("caller");
             },
             () => "a participant",
-            TimeSpan.FromSeconds(10));
+            TimeSpan.FromSeconds(10)
+        );
 
         Assert.True(await IsInAsync("watcher"));
     }
@@ -81,7 +89,12 @@ public sealed class SubscriptionTests(SubscriptionNode node) : IClassFixture<Sub
 
         await node.Get<IClientSessions>().DisconnectUserAsync("signedout");
 
-        await Eventually.IsAsync("the user has left", async () => !await IsInAsync("signedout"), () => "a participant", TimeSpan.FromSeconds(10));
+        await Eventually.IsAsync(
+            "the user has left",
+            async () => !await IsInAsync("signedout"),
+            () => "a participant",
+            TimeSpan.FromSeconds(10)
+        );
     }
 
     private async Task<HubConnection> JoinByHubAsync(string user)

@@ -30,9 +30,18 @@ public class ChatTests(SharedNode shared) : IClassFixture<SharedNode>
         Assert.Equal(6, page.Head);
         Assert.Equal([1L, 2, 3, 4, 5, 6], page.Items.Select(i => i.Seq));
         Assert.Equal([3L, 4], (await ada.Client.HistoryAsync(_room, 2, 2)).Items.Select(i => i.Seq));
-        Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.HistoryAsync(_room, 0, 10))).Code);
-        Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.SayAsync(_room, "?"))).Code);
-        Assert.Equal(ErrorCodes.RoomExists, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.CreateAsync(_room))).Code);
+        Assert.Equal(
+            ErrorCodes.NotInRoom,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.HistoryAsync(_room, 0, 10))).Code
+        );
+        Assert.Equal(
+            ErrorCodes.NotInRoom,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.SayAsync(_room, "?"))).Code
+        );
+        Assert.Equal(
+            ErrorCodes.RoomExists,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.CreateAsync(_room))).Code
+        );
     }
 
     [Fact]
@@ -44,26 +53,36 @@ public class ChatTests(SharedNode shared) : IClassFixture<SharedNode>
         await Task.WhenAll(users.Select(async (user, i) => joined[i] = (await user.Client.JoinAsync(_room)).Seq));
         var left = Enumerable.Repeat(long.MaxValue, Users).ToArray();
         // Half of them leave, and some come and go, while others speak: frames are shared, made anew, and ended for one session alone.
-        await Task.WhenAll(users.Select((user, i) => Task.Run(async () =>
-        {
-            for (var n = 0; n < 20; n++)
-            {
-                if (i % 2 == 1 && n == i % 20)
-                {
-                    left[i] = await user.Client.LeaveAsync(_room);
-                    return;
-                }
-                if (i % 5 == 0) await user.Client.SayAsync(_room, $"{i}-{n}");
-                else await Task.Delay(1);
-            }
-        })));
+        await Task.WhenAll(
+            users.Select(
+                (user, i) =>
+                    Task.Run(async () =>
+                    {
+                        for (var n = 0; n < 20; n++)
+                        {
+                            if (i % 2 == 1 && n == i % 20)
+                            {
+                                left[i] = await user.Client.LeaveAsync(_room);
+                                return;
+                            }
+                            if (i % 5 == 0)
+                                await user.Client.SayAsync(_room, $"{i}-{n}");
+                            else
+                                await Task.Delay(1);
+                        }
+                    })
+            )
+        );
         var last = await users[0].Client.SayAsync(_room, "the end");
         await Task.WhenAll(users.Where((_, i) => left[i] == long.MaxValue).Select(u => u.UntilSeenAsync(_room, last)));
         var journal = shared.JournalOf(_room);
         for (var i = 0; i < Users; i++)
         {
             users[i].SawTheJournal(_room, joined[i], journal);
-            Assert.True(users[i].ItemsOf(_room).All(item => item.Seq <= left[i]), $"User {i} left at {left[i]} and was shown {users[i].ItemsOf(_room)[^1].Seq}.");
+            Assert.True(
+                users[i].ItemsOf(_room).All(item => item.Seq <= left[i]),
+                $"User {i} left at {left[i]} and was shown {users[i].ItemsOf(_room)[^1].Seq}."
+            );
             await users[i].DisposeAsync();
         }
     }
@@ -86,9 +105,21 @@ public class ChatTests(SharedNode shared) : IClassFixture<SharedNode>
         await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{_room}\"");
         var refused = await client.AskAsync(3, $"\"prev\":2,\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"second\"");
         Assert.Equal(("OutOfOrder", true), ((string)refused["code"]!, (bool)refused["retry"]!));
-        Assert.Equal(2, (long)(await client.AskAsync(2, $"\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"first\""))["seq"]!);
-        Assert.Equal(3, (long)(await client.AskAsync(3, $"\"prev\":2,\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"second\""))["seq"]!);
-        Assert.Equal(2, (long)(await client.AskAsync(2, $"\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"first\""))["seq"]!);
+        Assert.Equal(
+            2,
+            (long)(await client.AskAsync(2, $"\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"first\""))["seq"]!
+        );
+        Assert.Equal(
+            3,
+            (long)
+                (await client.AskAsync(3, $"\"prev\":2,\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"second\""))[
+                    "seq"
+                ]!
+        );
+        Assert.Equal(
+            2,
+            (long)(await client.AskAsync(2, $"\"cmd\":\"say\",\"room\":\"{_room}\",\"text\":\"first\""))["seq"]!
+        );
         Assert.Equal(3, (shared.JournalOf(_room)).Count);
     }
 }

@@ -26,7 +26,11 @@ public sealed class ClientEntityLoadTests : IDisposable
         await using var two = await StartAsync("node2");
         await using var first = await RawClient.GreetAsync(one.Url, "ann");
         await first.AskAsync(4, Add);
-        await using var second = await RawClient.GreetAsync(two.Url, "ann", $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}""");
+        await using var second = await RawClient.GreetAsync(
+            two.Url,
+            "ann",
+            $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}"""
+        );
 
         var again = await second.AskAsync(4, Add);
         var next = await second.AskAsync(5, Add);
@@ -45,25 +49,30 @@ public sealed class ClientEntityLoadTests : IDisposable
         await using var node = await StartAsync("node1");
         var tallies = node.Get<IEntities<Tally, TallyCommand, TallyEvent>>();
         var large = new TallyCommand.Label(new string('x', 30_000), null);
-        for (var i = 0; i < Events; i++) await tallies.SendAsync("t", large);
+        for (var i = 0; i < Events; i++)
+            await tallies.SendAsync("t", large);
         await using var slow = await RawClient.GreetAsync(node.Url, "slow");
         await using var quick = await RawClient.GreetAsync(node.Url, "quick");
 
         await slow.AskAsync(1, FollowAll);
         await quick.AskAsync(1, FollowAll);
-        for (var seq = 1; seq <= Events; seq++) Assert.Equal(seq, (long)(await quick.NextAsync("event"))["seq"]!);
+        for (var seq = 1; seq <= Events; seq++)
+            Assert.Equal(seq, (long)(await quick.NextAsync("event"))["seq"]!);
 
         // The end of the stream is queued behind all that the server has taken for this client.
         _policy.Rules["slow"] = _ => Task.FromResult(false);
         await node.Get<IClientSessions>().RecheckUserAsync("slow");
         var queued = 0;
-        while ((string?)(await slow.NextAsync())!["op"] == "event") queued++;
+        while ((string?)(await slow.NextAsync())!["op"] == "event")
+            queued++;
         Assert.InRange(queued, 1, Events - 100);
     }
 
-    private Task<RealNode> StartAsync(string name) => RealNode.StartAsync(
-        _folder,
-        name,
-        after: services => services.AddSingleton<IEntityPolicy<Tally, TallyCommand, TallyEvent>>(_policy),
-        kinds: akka => akka.WithEntities("tally", new TallyRules()));
+    private Task<RealNode> StartAsync(string name) =>
+        RealNode.StartAsync(
+            _folder,
+            name,
+            after: services => services.AddSingleton<IEntityPolicy<Tally, TallyCommand, TallyEvent>>(_policy),
+            kinds: akka => akka.WithEntities("tally", new TallyRules())
+        );
 }

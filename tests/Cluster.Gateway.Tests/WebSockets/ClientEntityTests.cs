@@ -47,12 +47,20 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         await using var client = await ConnectAsync();
         var entity = client.Entity(kind, _id);
 
-        Task[] tries = [entity.SendAsync("add", JsonElement.Parse("""{"amount":1}""")), entity.GetAsync(), Follow(entity, 0)];
+        Task[] tries =
+        [
+            entity.SendAsync("add", JsonElement.Parse("""{"amount":1}""")),
+            entity.GetAsync(),
+            Follow(entity, 0),
+        ];
 
         foreach (var tried in tries)
         {
             var refused = await Assert.ThrowsAsync<CommandRefusedException>(() => tried.WaitAsync(s_limit));
-            Assert.Equal((ErrorCodes.NotAllowed, "You may not do that with this entity."), (refused.Code, refused.Message));
+            Assert.Equal(
+                (ErrorCodes.NotAllowed, "You may not do that with this entity."),
+                (refused.Code, refused.Message)
+            );
         }
     }
 
@@ -61,7 +69,11 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     [InlineData("'name':'add','data':{'amount':-1}", "Rejected", "TooLow")]
     [InlineData("'name':'fail'", "Faulted", "log")]
     [InlineData("'name':'subtract'", "UnknownCommand", "'subtract'")]
-    [InlineData("'name':'ActorCluster.Gateway.Tests.TallyCommand+Add','data':{'amount':1}", "UnknownCommand", "no command")]
+    [InlineData(
+        "'name':'ActorCluster.Gateway.Tests.TallyCommand+Add','data':{'amount':1}",
+        "UnknownCommand",
+        "no command"
+    )]
     [InlineData("'name':'add'", "BadData", "amount")]
     [InlineData("'name':'add','data':{'amount':'many'}", "BadData", "$.amount")]
     [InlineData("'name':'add','data':{'amount':null}", "BadData", "$.amount")]
@@ -109,7 +121,11 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         await using var first = await RawClient.GreetAsync(server.Node.Url, _user);
         await AddAsync(first, id: 4, amount: 3);
         await server.Tallies.SendAsync(_id, new TallyCommand.Add(10));
-        await using var second = await RawClient.GreetAsync(server.Node.Url, _user, $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}""");
+        await using var second = await RawClient.GreetAsync(
+            server.Node.Url,
+            _user,
+            $$"""{"op":"hello","v":1,"token":"{{first.Token}}"}"""
+        );
 
         var again = await AddAsync(second, id: 4, amount: 3);
 
@@ -126,14 +142,18 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         _ = Follow(tally, 0);
         await tally.SendAsync("add", JsonElement.Parse("""{"amount":1}"""));
 
-        var sending = Enumerable.Range(0, 20).Select(_ => tally.SendAsync("add", JsonElement.Parse("""{"amount":2}"""))).ToList();
+        var sending = Enumerable
+            .Range(0, 20)
+            .Select(_ => tally.SendAsync("add", JsonElement.Parse("""{"amount":2}""")))
+            .ToList();
         await Task.WhenAny(sending);
         relay.Reset();
         await server.Tallies.SendAsync(_id, new TallyCommand.Add(100));
         await Task.WhenAll(sending).WaitAsync(s_limit);
         await tally.SendAsync("add", JsonElement.Parse("""{"amount":1000}"""));
 
-        for (var seq = 1; seq <= 23; seq++) Assert.Equal(seq, (await NextEventAsync()).Seq);
+        for (var seq = 1; seq <= 23; seq++)
+            Assert.Equal(seq, (await NextEventAsync()).Seq);
         Assert.Equal(new EntityView<Tally>(new(1141), 23), await server.Tallies.GetAsync(_id));
         Assert.Equal(1, client.FailOvers);
     }
@@ -228,7 +248,9 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         var calls = 0;
         server.Policy.Rules[_user] = _ => Interlocked.Increment(ref calls) == 1 ? first.Task : Task.FromResult(true);
 
-        await client.SendAsync($$$"""{"op":"cmd","id":1,"cmd":"entityCommand",{{{Address}}},"name":"add","data":{"amount":1}}""");
+        await client.SendAsync(
+            $$$"""{"op":"cmd","id":1,"cmd":"entityCommand",{{{Address}}},"name":"add","data":{"amount":1}}"""
+        );
         await Eventually.IsAsync("the policy is asked", () => calls == 1, () => $"{calls}");
         var second = AddAsync(client, id: 2, amount: 2);
         await Eventually.IsAsync("the policy is asked again", () => calls == 2, () => $"{calls}");
@@ -243,7 +265,8 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         await using var client = await RawClient.GreetAsync(server.Node.Url, _user);
         var id = 0;
 
-        while ((string?)(await AddAsync(client, ++id, amount: 0))["code"] == "Rejected") Assert.True(id < 2 * TallyServer.CommandsPerMinute);
+        while ((string?)(await AddAsync(client, ++id, amount: 0))["code"] == "Rejected")
+            Assert.True(id < 2 * TallyServer.CommandsPerMinute);
 
         Assert.InRange(id, TallyServer.CommandsPerMinute + 1, 2 * TallyServer.CommandsPerMinute);
     }
@@ -253,8 +276,10 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     {
         await using var client = await RawClient.GreetAsync(server.Node.Url, _user);
         var follow = $"\"cmd\":\"follow\",{Address},\"after\":0";
-        for (var id = 1; id <= GatewayLimits.EntitiesPerSession; id++) await client.SendAsync($$"""{"op":"cmd","id":{{id}},{{follow}}}""");
-        for (var id = 1; id <= GatewayLimits.EntitiesPerSession; id++) await client.NextAsync("ok");
+        for (var id = 1; id <= GatewayLimits.EntitiesPerSession; id++)
+            await client.SendAsync($$"""{"op":"cmd","id":{{id}},{{follow}}}""");
+        for (var id = 1; id <= GatewayLimits.EntitiesPerSession; id++)
+            await client.NextAsync("ok");
 
         Frames.Told(await client.AskAsync(200, follow), "err", "TooManyEntities", "100");
         await client.AskAsync(201, "\"cmd\":\"unfollow\",\"stream\":7");
@@ -268,14 +293,30 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
         await using var host = await ConnectAsync();
         await host.Conference(_id).JoinAsync();
         var pass = GuestPass.For(await host.Conference(_id).CreateGuestLinkAsync(), "Kim");
-        await using var guest = new ClusterClient(new() { Hosts = [server.Node.Url], Path = "/ws/guest", AccessToken = pass });
+        await using var guest = new ClusterClient(
+            new()
+            {
+                Hosts = [server.Node.Url],
+                Path = "/ws/guest",
+                AccessToken = pass,
+            }
+        );
         await guest.ConnectAsync();
         var tally = guest.Entity("tally", _id);
 
-        Task[] tries = [tally.SendAsync("add", JsonElement.Parse("""{"amount":1}""")), tally.GetAsync(), Follow(tally, 0)];
+        Task[] tries =
+        [
+            tally.SendAsync("add", JsonElement.Parse("""{"amount":1}""")),
+            tally.GetAsync(),
+            Follow(tally, 0),
+        ];
 
         foreach (var tried in tries)
-            Assert.Contains("A guest", (await Assert.ThrowsAsync<CommandRefusedException>(() => tried.WaitAsync(s_limit))).Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "A guest",
+                (await Assert.ThrowsAsync<CommandRefusedException>(() => tried.WaitAsync(s_limit))).Message,
+                StringComparison.Ordinal
+            );
     }
 
     [Theory]
@@ -287,7 +328,10 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
 
         var sent = server.Node.Get<ClusterGateway>().Kinds.Find("tally")!.Upgraded(stored).Content;
 
-        Assert.Equal(("added", """{"amount":4,"by":"nobody"}"""), (sent.Name, System.Text.Encoding.UTF8.GetString(sent.Json)));
+        Assert.Equal(
+            ("added", """{"amount":4,"by":"nobody"}"""),
+            (sent.Name, System.Text.Encoding.UTF8.GetString(sent.Json))
+        );
     }
 
     private async Task<ClusterClient> ConnectAsync(Uri? url = null)
@@ -307,7 +351,8 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     private Task<JsonObject> AddAsync(RawClient client, long id, int amount) =>
         client.AskAsync(id, $"\"cmd\":\"entityCommand\",{Address},\"name\":\"add\",\"data\":{{\"amount\":{amount}}}");
 
-    private Task Follow(ClientEntity entity, long after) => entity.FollowAsync(after, happened => _events.Writer.TryWrite(happened));
+    private Task Follow(ClientEntity entity, long after) =>
+        entity.FollowAsync(after, happened => _events.Writer.TryWrite(happened));
 
     private Task<EntityEvent> NextEventAsync() => _events.Reader.ReadAsync().AsTask().WaitAsync(s_limit);
 }

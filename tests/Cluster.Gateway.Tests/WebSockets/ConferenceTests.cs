@@ -23,20 +23,38 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         var bobJoins = bobsView.JoinAsync(waits.SetResult);
         await waits.Task.WaitAsync(TimeSpan.FromSeconds(10));
         Assert.Equal(["bob"], (await annsView.StateAsync()).Waiting);
-        Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => bobsView.StateAsync())).Code);
+        Assert.Equal(
+            ErrorCodes.NotInRoom,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bobsView.StateAsync())).Code
+        );
         await annsView.DoAsync("admit", "bob");
         Assert.Equal(2, (await bobJoins).Members);
 
         await bobsView.DoAsync("send", media: ["audio", "camera"]);
         await annsView.DoAsync("mute", "bob");
-        Assert.Equal(ErrorCodes.NotHost, (await Assert.ThrowsAsync<CommandRefusedException>(() => bobsView.DoAsync("mute", "ann"))).Code);
+        Assert.Equal(
+            ErrorCodes.NotHost,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bobsView.DoAsync("mute", "ann"))).Code
+        );
         var last = await bobsView.SayAsync("hello");
-        await Eventually.IsAsync("both have seen it", () => toAnn.Any(i => i.Seq == last) && toBob.Any(i => i.Seq == last), () => "not yet");
-        Assert.Equal(["send bob audio+camera", "mute bob "], toBob.Where(i => i.Deed is not null).Select(i => $"{i.Deed!.Act} {i.Deed.Whom} {string.Join('+', i.Deed.Media)}"));
+        await Eventually.IsAsync(
+            "both have seen it",
+            () => toAnn.Any(i => i.Seq == last) && toBob.Any(i => i.Seq == last),
+            () => "not yet"
+        );
+        Assert.Equal(
+            ["send bob audio+camera", "mute bob "],
+            toBob
+                .Where(i => i.Deed is not null)
+                .Select(i => $"{i.Deed!.Act} {i.Deed.Whom} {string.Join('+', i.Deed.Media)}")
+        );
         var state = await bobsView.StateAsync();
         Assert.Equal(last, state.Seq);
         Assert.Equal(["ann"], state.Hosts);
-        Assert.Equal(("bob", true, "audio+camera"), (state.People[1].User, state.People[1].Muted, string.Join('+', state.People[1].Media)));
+        Assert.Equal(
+            ("bob", true, "audio+camera"),
+            (state.People[1].User, state.People[1].Muted, string.Join('+', state.People[1].Media))
+        );
         Assert.Empty(ann.ItemsOf(_name)); // A room of the same name is another one.
     }
 
@@ -54,13 +72,20 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         }
         await ann.Client.Conference(_name).DoAsync("remove", "bob");
         await UntilAsync(1);
-        Assert.Equal(ErrorCodes.Removed, (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.Conference(_name).JoinAsync())).Code);
+        Assert.Equal(
+            ErrorCodes.Removed,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => bob.Client.Conference(_name).JoinAsync())).Code
+        );
         await ann.Client.Conference(_name).DoAsync("end");
         await UntilAsync(3);
         Assert.Equal(["ann True Ended", "bob True Removed", "cid True Ended"], ended.Order());
-        Assert.Equal(ErrorCodes.Ended, (await Assert.ThrowsAsync<CommandRefusedException>(() => cid.Client.Conference(_name).JoinAsync())).Code);
+        Assert.Equal(
+            ErrorCodes.Ended,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => cid.Client.Conference(_name).JoinAsync())).Code
+        );
 
-        Task UntilAsync(int count) => Eventually.IsAsync($"{count} were told", () => ended.Count == count, () => string.Join(", ", ended));
+        Task UntilAsync(int count) =>
+            Eventually.IsAsync($"{count} were told", () => ended.Count == count, () => string.Join(", ", ended));
     }
 
     [Fact]
@@ -69,19 +94,35 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var ann = await ChatUser.ConnectAsync("ann", shared.Url);
         await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
         await using var eve = await ChatUser.ConnectAsync("eve", shared.Url);
-        var (host, first, second) = (ann.Client.Conference(_name), bob.Client.Conference(_name), eve.Client.Conference(_name));
+        var (host, first, second) = (
+            ann.Client.Conference(_name),
+            bob.Client.Conference(_name),
+            eve.Client.Conference(_name)
+        );
         var toAnn = Follow(host);
         await host.ScheduleAsync(new ConferencePlan { Webinar = true });
-        foreach (var conference in (ClientConference[])[host, first, second]) await conference.JoinAsync();
+        foreach (var conference in (ClientConference[])[host, first, second])
+            await conference.JoinAsync();
 
-        await Eventually.IsAsync("the host has the count", () => toAnn.Any(item => item.Members == 3), () => $"{toAnn.Count} items");
+        await Eventually.IsAsync(
+            "the host has the count",
+            () => toAnn.Any(item => item.Members == 3),
+            () => $"{toAnn.Count} items"
+        );
         var refused = await Assert.ThrowsAsync<CommandRefusedException>(() => first.DoAsync("send", media: ["audio"]));
         await first.DoAsync("hand");
         var staged = await host.DoAsync("stage", "bob");
 
-        await Eventually.IsAsync("the host has all", () => toAnn.Any(item => item.Seq == staged), () => $"{toAnn.Count} items");
+        await Eventually.IsAsync(
+            "the host has all",
+            () => toAnn.Any(item => item.Seq == staged),
+            () => $"{toAnn.Count} items"
+        );
         Assert.Equal(ErrorCodes.NotOnStage, refused.Code);
-        Assert.Equal(["hand", "stage"], toAnn.Where(item => item.Kind != RoomItemKind.Digest).Select(item => item.Deed?.Act));
+        Assert.Equal(
+            ["hand", "stage"],
+            toAnn.Where(item => item.Kind != RoomItemKind.Digest).Select(item => item.Deed?.Act)
+        );
         var state = await host.StateAsync();
         Assert.Equal((true, 3), (state.Webinar, state.Members));
         Assert.Equal([("ann", false), ("bob", true)], state.People.Select(person => (person.User, person.Stage)));
@@ -123,16 +164,52 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
     }
 
     [Theory]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","webinar":"yes"}""", "BadCommand", "webinar are true or false")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"fly"}""", "BadCommand", "act is one of start, end, lock")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""", "BadCommand", "do needs an act: one of invite, remove")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"send","media":["smell"]}""", "BadCommand", "media is a list of")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","peopleMax":100000}""", "BadCommand", "1 to 1000 people")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","expected":-5}""", "BadCommand", "people are expected")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"x","starts":"tomorrow"}""", "BadCommand", "ms since 1970")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"schedule","conference":"","lobby":true}""", "BadRoomName", "1 to 64 characters")]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","webinar":"yes"}""",
+        "BadCommand",
+        "webinar are true or false"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"fly"}""",
+        "BadCommand",
+        "act is one of start, end, lock"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"do","room":"x","act":"lock"}""",
+        "BadCommand",
+        "do needs an act: one of invite, remove"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"do","conference":"x","act":"send","media":["smell"]}""",
+        "BadCommand",
+        "media is a list of"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","peopleMax":100000}""",
+        "BadCommand",
+        "1 to 1000 people"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","expected":-5}""",
+        "BadCommand",
+        "people are expected"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"schedule","conference":"x","starts":"tomorrow"}""",
+        "BadCommand",
+        "ms since 1970"
+    )]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"schedule","conference":"","lobby":true}""",
+        "BadRoomName",
+        "1 to 64 characters"
+    )]
     [InlineData("""{"op":"cmd","id":1,"cmd":"join","room":"\u0002x"}""", "BadRoomName", "1 to 64 characters")]
-    [InlineData("""{"op":"cmd","id":1,"cmd":"state","conference":"never made"}""", "NotInRoom", "conference never made")]
+    [InlineData(
+        """{"op":"cmd","id":1,"cmd":"state","conference":"never made"}""",
+        "NotInRoom",
+        "conference never made"
+    )]
     public async Task A_command_that_cannot_be_is_refused_with_its_reason(string frame, string code, string reason)
     {
         await using var client = await RawClient.GreetAsync(shared.Url, "ann");
@@ -145,7 +222,8 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         var seen = new ConcurrentQueue<RoomItem>();
         conference.ItemsReceived += items =>
         {
-            foreach (var item in items.Items) seen.Enqueue(item);
+            foreach (var item in items.Items)
+                seen.Enqueue(item);
         };
         return seen;
     }

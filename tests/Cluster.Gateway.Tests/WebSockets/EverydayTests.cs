@@ -14,7 +14,8 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
     {
         await using var ann = await ConnectAsync("ann");
         await using var bob = await ConnectAsync("bob");
-        foreach (var room in (string[])["one", "two"]) await Task.WhenAll(ann.Client.JoinAsync(room), bob.Client.JoinAsync(room));
+        foreach (var room in (string[])["one", "two"])
+            await Task.WhenAll(ann.Client.JoinAsync(room), bob.Client.JoinAsync(room));
         var root = await ann.Client.SayAsync("one", "Der Fußweg ist rot");
         await bob.Client.SayAsync("two", "roter FUSSWEG");
         var reply = await bob.Client.ReplyAsync("one", root, "ja");
@@ -28,7 +29,8 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         Assert.Empty(await SeqsAsync(new() { Text = "fussweg", Until = DateTimeOffset.UtcNow.AddDays(-1) }));
         Assert.Equal(ErrorCodes.BadCommand, await CodeAsync(SeqsAsync(new() { Text = new string('x', 10_000) })));
 
-        async Task<IEnumerable<long>> SeqsAsync(MessageSearch search) => (await ann.Client.FindMessagesAsync(search)).Found.Select(found => found.Item.Seq);
+        async Task<IEnumerable<long>> SeqsAsync(MessageSearch search) =>
+            (await ann.Client.FindMessagesAsync(search)).Found.Select(found => found.Item.Seq);
     }
 
     [Fact]
@@ -40,7 +42,10 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         await boss.Client.DoAsync("plans-open", "title", text: "Open plans");
         await boss.Client.CreateAsync("plans-board");
 
-        Assert.Equal([new ListedRoom("plans-open", "Open plans", "", 1)], (await cat.Client.DirectoryAsync("PLANS")).Rooms);
+        Assert.Equal(
+            [new ListedRoom("plans-open", "Open plans", "", 1)],
+            (await cat.Client.DirectoryAsync("PLANS")).Rooms
+        );
         Assert.Equal(2, (await boss.Client.DirectoryAsync("plans")).Rooms.Count);
     }
 
@@ -62,7 +67,10 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         await lea.Client.BlockAsync("max", isOff: true);
         await max.Client.SayAsync(RoomAddress.Direct("lea"), "@lea sorry");
         await max.Client.DoAsync(s_team, "invite", "lea");
-        Assert.Equal([(0, 0), (1, 1)], (await lea.Client.RoomsAsync()).Select(room => (room.Unread, room.Mentions)).Order());
+        Assert.Equal(
+            [(0, 0), (1, 1)],
+            (await lea.Client.RoomsAsync()).Select(room => (room.Unread, room.Mentions)).Order()
+        );
         Assert.Equal(["lea"], (await max.Client.InvitedAsync(s_team)).Select(invited => invited.User));
     }
 
@@ -71,7 +79,11 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
     {
         await using var laptop = await RawClient.GreetAsync(server.Node.Url, "uma");
         await using var phone = await ConnectAsync("uma");
-        await Eventually.IsAsync("uma is online", () => phone.Client.PresenceAsync(["uma"]).GetAwaiter().GetResult().Count == 1, () => "offline");
+        await Eventually.IsAsync(
+            "uma is online",
+            () => phone.Client.PresenceAsync(["uma"]).GetAwaiter().GetResult().Count == 1,
+            () => "offline"
+        );
 
         var joined = await phone.Client.JoinAsync("umas");
         await laptop.NextAsync("rooms");
@@ -91,7 +103,10 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         await phone.Client.Conference("call").JoinAsync();
 
         Assert.Equal(ErrorCodes.OtherDevice, (await ended.Task.WaitAsync(TimeSpan.FromSeconds(30))).Code);
-        Assert.Equal(["kim"], (await phone.Client.Conference("call").StateAsync()).People.Select(person => person.User));
+        Assert.Equal(
+            ["kim"],
+            (await phone.Client.Conference("call").StateAsync()).People.Select(person => person.User)
+        );
     }
 
     [Fact]
@@ -117,10 +132,13 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         Assert.Equal(["tuesday"], await TextsAsync());
 
         async Task<IEnumerable<string?>> TextsAsync() =>
-            (await his.HistoryAsync(0, 100)).Items.Where(item => item.Kind == RoomItemKind.Message).Select(item => item.Text);
+            (await his.HistoryAsync(0, 100))
+                .Items.Where(item => item.Kind == RoomItemKind.Message)
+                .Select(item => item.Text);
     }
 
-    private static async Task<string> CodeAsync(Task refused) => (await Assert.ThrowsAsync<CommandRefusedException>(() => refused)).Code;
+    private static async Task<string> CodeAsync(Task refused) =>
+        (await Assert.ThrowsAsync<CommandRefusedException>(() => refused)).Code;
 
     private Task<ChatUser> ConnectAsync(string user) => ChatUser.ConnectAsync(user, server.Node.Url);
 
@@ -130,8 +148,12 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
 
         internal RealNode Node { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Node = await RealNode.StartAsync(
-            _folder, after: services => services.AddSingleton<IRoomPolicy>(new BoardPolicy()).Configure<ClusterGatewayOptions>(options => options.ListsPublicRooms = true));
+        public async ValueTask InitializeAsync() =>
+            Node = await RealNode.StartAsync(_folder, after: services =>
+                services
+                    .AddSingleton<IRoomPolicy>(new BoardPolicy())
+                    .Configure<ClusterGatewayOptions>(options => options.ListsPublicRooms = true)
+            );
 
         public async ValueTask DisposeAsync()
         {

@@ -15,21 +15,34 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
     [Fact]
     public async Task Where_a_history_was_cut_a_page_says_where_it_begins_and_who_was_before_that_is_shown_the_rest()
     {
-        const int First = 201, Head = 1_501;
+        const int First = 201,
+            Head = 1_501;
         await using var ada = await ChatUser.ConnectAsync("ada", Url);
         await ada.Client.JoinAsync(_room);
         await Task.WhenAll(Enumerable.Range(0, Head - 1).Select(i => ada.Client.SayAsync(_room, $"{i}")));
         shared.Node.Cluster.Room(_room).Keep(Head - First + 1);
-        await using var late = await RawClient.GreetAsync(Url, "ada", $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}""");
+        await using var late = await RawClient.GreetAsync(
+            Url,
+            "ada",
+            $$"""{"op":"hello","v":1,"rooms":[{"room":"{{_room}}","after":1}]}"""
+        );
         Assert.Equal(First - 1, (long)(await late.NextAsync("skip"))["after"]!);
-        for (var next = First; next <= Head;)
-            foreach (var item in (await late.NextAsync("items"))["items"]!.AsArray()) Assert.Equal(next++, (long)item!["seq"]!);
+        for (var next = First; next <= Head; )
+            foreach (var item in (await late.NextAsync("items"))["items"]!.AsArray())
+                Assert.Equal(next++, (long)item!["seq"]!);
 
         await using var asks = await RawClient.GreetAsync(Url, "ada");
         var page = await asks.AskAsync(1, $"\"cmd\":\"history\",\"room\":\"{_room}\",\"after\":0,\"limit\":5");
         Assert.Equal((First, Head), ((long)page["begins"]!, (long)page["head"]!));
-        Assert.Equal(Enumerable.Range(First, 5).Select(i => (long)i), page["items"]!.AsArray().Select(i => (long)i!["seq"]!));
-        Assert.Null((await asks.AskAsync(2, $"\"cmd\":\"history\",\"room\":\"{_room}\",\"after\":{First - 1},\"limit\":5"))["begins"]);
+        Assert.Equal(
+            Enumerable.Range(First, 5).Select(i => (long)i),
+            page["items"]!.AsArray().Select(i => (long)i!["seq"]!)
+        );
+        Assert.Null(
+            (await asks.AskAsync(2, $"\"cmd\":\"history\",\"room\":\"{_room}\",\"after\":{First - 1},\"limit\":5"))[
+                "begins"
+            ]
+        );
     }
 
     [Fact]
@@ -38,7 +51,8 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var node = await TestNode.StartAsync();
         await using var ada = await ChatUser.ConnectAsync("ada", node.Url);
         await ada.Client.JoinAsync("r");
-        for (var i = 0; i < 5; i++) await ada.Client.SayAsync("r", $"{i}");
+        for (var i = 0; i < 5; i++)
+            await ada.Client.SayAsync("r", $"{i}");
         await ada.UntilSeenAsync("r", 6);
         await using var stranger = await ChatUser.ConnectAsync("stranger", node.Url);
         Assert.False((await ada.Client.HistoryAsync("r", 2, 10)).IsStale);
@@ -51,7 +65,12 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         var strangers = stranger.Client.HistoryAsync("r", 2, 3);
         Assert.NotSame(strangers, await Task.WhenAny(strangers, Task.Delay(TimeSpan.FromSeconds(1))));
         node.Cluster.IsStoreAway = false;
-        Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => strangers.WaitAsync(TimeSpan.FromSeconds(20)))).Code);
+        Assert.Equal(
+            ErrorCodes.NotInRoom,
+            (
+                await Assert.ThrowsAsync<CommandRefusedException>(() => strangers.WaitAsync(TimeSpan.FromSeconds(20)))
+            ).Code
+        );
         Assert.Equal(7, await ada.Client.SayAsync("r", "again"));
     }
 
@@ -69,7 +88,10 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
 
         policy.Forbid("r", RoomWish.Read);
 
-        Assert.Equal(ErrorCodes.NotAllowed, (await Assert.ThrowsAsync<CommandRefusedException>(() => ada.Client.HistoryAsync("r", 1, 5))).Code);
+        Assert.Equal(
+            ErrorCodes.NotAllowed,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => ada.Client.HistoryAsync("r", 1, 5))).Code
+        );
     }
 
     [Fact]
@@ -78,14 +100,19 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         var room = Guid.NewGuid().ToString("N");
         await using var client = await RawClient.GreetAsync(shared.Url, "reader");
         await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{room}\"");
-        for (var id = 2; id < 42; id++) await client.AskAsync(id, $"\"cmd\":\"say\",\"room\":\"{room}\",\"text\":\"{new string('x', 8000)}\"");
-        for (var id = 100; id < 220; id++) await client.SendAsync($"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"{room}\",\"after\":0,\"limit\":500}}");
+        for (var id = 2; id < 42; id++)
+            await client.AskAsync(id, $"\"cmd\":\"say\",\"room\":\"{room}\",\"text\":\"{new string('x', 8000)}\"");
+        for (var id = 100; id < 220; id++)
+            await client.SendAsync(
+                $"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"{room}\",\"after\":0,\"limit\":500}}"
+            );
         var pages = new SortedSet<long>(); // Some 30 MiB, in answers of a quarter each.
         while (pages.Count < 120)
         {
             var frame = await client.NextAsync();
             Assert.True(frame is not null, $"Expected 120 pages; the connection ended after {pages.Count}.");
-            if ((string)frame["op"]! == "ok" && frame["items"] is JsonArray { Count: > 0 }) pages.Add((long)frame["id"]!);
+            if ((string)frame["op"]! == "ok" && frame["items"] is JsonArray { Count: > 0 })
+                pages.Add((long)frame["id"]!);
         }
     }
 
@@ -96,11 +123,20 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var client = await RawClient.GreetAsync(node.Url, "eager");
         await client.AskAsync(1, "\"cmd\":\"join\",\"room\":\"r\"");
         node.Cluster.AreReadsHeldUp = true;
-        for (var id = 2; id < 402; id++) await client.SendAsync($"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500}}");
-        for (var refused = 0; refused < 400 - GatewayLimits.Unanswered; refused++) Told(await client.NextAsync("err"), "err", "TooManyUnanswered", "wait for answers");
+        for (var id = 2; id < 402; id++)
+            await client.SendAsync(
+                $"{{\"op\":\"cmd\",\"id\":{id},\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500}}"
+            );
+        for (var refused = 0; refused < 400 - GatewayLimits.Unanswered; refused++)
+            Told(await client.NextAsync("err"), "err", "TooManyUnanswered", "wait for answers");
         node.Cluster.AreReadsHeldUp = false;
-        for (var pages = 0; pages < GatewayLimits.Unanswered; pages++) Assert.Single((await client.NextAsync("ok"))["items"]!.AsArray());
-        Assert.Single((await client.AskAsync(402, "\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500"))["items"]!.AsArray());
+        for (var pages = 0; pages < GatewayLimits.Unanswered; pages++)
+            Assert.Single((await client.NextAsync("ok"))["items"]!.AsArray());
+        Assert.Single(
+            (await client.AskAsync(402, "\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":500"))[
+                "items"
+            ]!.AsArray()
+        );
     }
 
     [Fact]
@@ -109,11 +145,18 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         var room = Guid.NewGuid().ToString("N");
         await using var client = await RawClient.GreetAsync(shared.Url, "reader");
         await client.AskAsync(1, $"\"cmd\":\"join\",\"room\":\"{room}\"");
-        for (var id = 2; id <= 230; id++) await client.AskAsync(id, $"\"cmd\":\"say\",\"room\":\"{room}\",\"text\":\"{id}\"");
+        for (var id = 2; id <= 230; id++)
+            await client.AskAsync(id, $"\"cmd\":\"say\",\"room\":\"{room}\",\"text\":\"{id}\"");
         foreach (var (after, limit) in new[] { (0, 500), (0, 230), (0, 229), (7, 100), (7, 101), (30, 200), (229, 5) })
         {
-            var page = await client.AskAsync(1000, $"\"cmd\":\"history\",\"room\":\"{room}\",\"after\":{after},\"limit\":{limit}");
-            Assert.Equal(Enumerable.Range(after + 1, Math.Min(limit, 230 - after)), page["items"]!.AsArray().Select(i => (int)i!["seq"]!));
+            var page = await client.AskAsync(
+                1000,
+                $"\"cmd\":\"history\",\"room\":\"{room}\",\"after\":{after},\"limit\":{limit}"
+            );
+            Assert.Equal(
+                Enumerable.Range(after + 1, Math.Min(limit, 230 - after)),
+                page["items"]!.AsArray().Select(i => (int)i!["seq"]!)
+            );
         }
     }
 
@@ -123,9 +166,15 @@ public class HistoryTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var node = await TestNode.StartAsync();
         await using var client = await RawClient.GreetAsync(node.Url, "reader");
         await client.AskAsync(1, "\"cmd\":\"join\",\"room\":\"r\"");
-        node.Cluster.Unreadable = "Room r: event 1, 'room.danced.v9', cannot be read by this node; a newer release wrote it. Update the node.";
+        node.Cluster.Unreadable =
+            "Room r: event 1, 'room.danced.v9', cannot be read by this node; a newer release wrote it. Update the node.";
         var refused = await client.AskAsync(2, "\"cmd\":\"history\",\"room\":\"r\",\"after\":0,\"limit\":5");
-        Told(refused, "err", "Unavailable", "event 1, 'room.danced.v9', cannot be read by this node; a newer release wrote it. Update the node.");
+        Told(
+            refused,
+            "err",
+            "Unavailable",
+            "event 1, 'room.danced.v9', cannot be read by this node; a newer release wrote it. Update the node."
+        );
         Assert.True((bool)refused["retry"]!);
     }
 }

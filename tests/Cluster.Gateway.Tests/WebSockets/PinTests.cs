@@ -15,7 +15,10 @@ public sealed class PinTests
         await lea.Client.CreateAsync(room);
         var early = await lea.Client.SayAsync(room, "before kim came");
         await lea.Client.PinMessageAsync(room, early);
-        Assert.Equal(ErrorCodes.NotInRoom, (await Assert.ThrowsAsync<CommandRefusedException>(() => kim.Client.PinnedMessagesAsync(room))).Code);
+        Assert.Equal(
+            ErrorCodes.NotInRoom,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => kim.Client.PinnedMessagesAsync(room))).Code
+        );
         await lea.Client.DoAsync(room, "invite", "kim");
         await kim.Client.JoinAsync(room);
         var late = await kim.Client.SayAsync(room, "after kim came");
@@ -25,11 +28,19 @@ public sealed class PinTests
 
         Assert.Equal(ErrorCodes.NotAllowed, rejected.Code);
         Assert.Equal([late, early], (await lea.Client.PinnedMessagesAsync(room)).Found.Select(found => found.Item.Seq));
-        Assert.Equal(["after kim came"], (await kim.Client.PinnedMessagesAsync(room)).Found.Select(found => found.Item.Text));
+        Assert.Equal(
+            ["after kim came"],
+            (await kim.Client.PinnedMessagesAsync(room)).Found.Select(found => found.Item.Text)
+        );
         await lea.Client.UnpinMessageAsync(room, late);
         await Eventually.IsAsync("kim has seen both changes", () => Pins().Count == 2, () => $"{Pins().Count}");
         Assert.Equal([(late, false), (late, true)], Pins());
 
-        List<(long, bool)> Pins() => [.. kim.ItemsOf(room).Where(item => item.Kind == RoomItemKind.Pinned).Select(item => (item.Of, item.IsTakenBack))];
+        List<(long, bool)> Pins() =>
+            [
+                .. kim.ItemsOf(room)
+                    .Where(item => item.Kind == RoomItemKind.Pinned)
+                    .Select(item => (item.Of, item.IsTakenBack)),
+            ];
     }
 }

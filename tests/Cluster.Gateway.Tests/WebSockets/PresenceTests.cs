@@ -20,7 +20,8 @@ public class PresenceTests(SharedNode shared) : IClassFixture<SharedNode>
         await using (var first = await ChatUser.ConnectAsync(bob, Url))
         {
             await watcher.UntilPresentAsync(bob, present: true);
-            await using (var second = await ChatUser.ConnectAsync(bob, Url)) await second.UntilPresentAsync(bob, present: true);
+            await using (var second = await ChatUser.ConnectAsync(bob, Url))
+                await second.UntilPresentAsync(bob, present: true);
             await watcher.UntilPresentAsync(bob, present: true); // One session of the two is left.
         }
         await watcher.UntilPresentAsync(bob, present: false);
@@ -40,16 +41,26 @@ public class PresenceTests(SharedNode shared) : IClassFixture<SharedNode>
         var seq = await watcher.Client.SayAsync(_room, "quiet now");
         Assert.Equal(1 + crowd + 40 + 1, seq);
         await watcher.UntilSeenAsync(_room, seq);
-        foreach (var user in users.Skip(40)) await user.UntilSeenAsync(_room, seq);
+        foreach (var user in users.Skip(40))
+            await user.UntilSeenAsync(_room, seq);
         var journal = shared.JournalOf(_room);
         watcher.SawTheJournal(_room, 1, journal);
-        foreach (var user in users) user.SawTheJournal(_room, journal.First(j => j.Event is JoinedEvent joined && joined.User == user.Name).Seq, journal);
+        foreach (var user in users)
+            user.SawTheJournal(
+                _room,
+                journal.First(j => j.Event is JoinedEvent joined && joined.User == user.Name).Seq,
+                journal
+            );
         var items = watcher.ItemsOf(_room);
         Assert.Contains(items, i => i.Kind == RoomItemKind.Digest);
-        Assert.True(items.Count < crowd, $"Expected a digest in place of most of {crowd + 40} joins and leaves; found {items.Count} items.");
+        Assert.True(
+            items.Count < crowd,
+            $"Expected a digest in place of most of {crowd + 40} joins and leaves; found {items.Count} items."
+        );
         Assert.Equal(81, items.Last(i => i.Kind == RoomItemKind.Digest).Members);
         Assert.Equal("quiet now", items[^1].Text);
-        foreach (var user in users) await user.DisposeAsync();
+        foreach (var user in users)
+            await user.DisposeAsync();
     }
 
     [Fact]

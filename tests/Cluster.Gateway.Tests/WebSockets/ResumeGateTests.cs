@@ -19,7 +19,8 @@ public sealed class ResumeGateTests
         var one = gate.StartAsync(Resumes(1), default);
         Assert.Equal(ResumeGate.AtOnce, _started.Count);
 
-        foreach (var resume in _started.Take(2).ToList()) resume.SetResult();
+        foreach (var resume in _started.Take(2).ToList())
+            resume.SetResult();
 
         await one.WaitAsync(s_limit);
         await closed.CancelAsync();
@@ -39,12 +40,14 @@ public sealed class ResumeGateTests
         Assert.Equal(ResumeGate.AtOnce + 5, _started.Count);
     }
 
-    private IEnumerable<Func<Task>> Resumes(int count) => Enumerable.Repeat<Func<Task>>(
-        () =>
-        {
-            var resume = new TaskCompletionSource();
-            _started.Enqueue(resume);
-            return resume.Task;
-        },
-        count);
+    private IEnumerable<Func<Task>> Resumes(int count) =>
+        Enumerable.Repeat<Func<Task>>(
+            () =>
+            {
+                var resume = new TaskCompletionSource();
+                _started.Enqueue(resume);
+                return resume.Task;
+            },
+            count
+        );
 }

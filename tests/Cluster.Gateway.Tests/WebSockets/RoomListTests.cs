@@ -18,7 +18,8 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var reader = await RawClient.GreetAsync(shared.Url, "ann");
         await using var tab = await RawClient.GreetAsync(shared.Url, "ann");
 
-        for (var seq = 1; seq <= 50; seq++) await AskAsync(reader, $""" "cmd":"read","room":"busy","seq":{seq}""");
+        for (var seq = 1; seq <= 50; seq++)
+            await AskAsync(reader, $""" "cmd":"read","room":"busy","seq":{seq}""");
 
         Assert.Equal(["rooms"], OpsOf(await SoFarAsync(tab)));
         shared.Node.Host.Time.Advance(ReadNews.OrderEvery);
@@ -36,20 +37,24 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
         string[] rooms = ["one", "two"];
         foreach (var client in (RawClient[])[typist, released, inTwo, inNone])
         {
-            foreach (var room in rooms) await AskAsync(client, $""" "cmd":"join","room":"{room}" """);
+            foreach (var room in rooms)
+                await AskAsync(client, $""" "cmd":"join","room":"{room}" """);
         }
 
         await AskAsync(inTwo, """ "cmd":"focus","room":"one" """);
         await AskAsync(inTwo, """ "cmd":"focus","room":"two" """);
         await AskAsync(inNone, """ "cmd":"focus" """);
-        foreach (var room in rooms) await AskAsync(typist, $""" "cmd":"typing","room":"{room}" """);
+        foreach (var room in rooms)
+            await AskAsync(typist, $""" "cmd":"typing","room":"{room}" """);
 
         Assert.Equal(rooms, await TypingAsync(released));
         Assert.Equal(["two"], await TypingAsync(inTwo));
         Assert.Empty(await TypingAsync(inNone));
 
         async Task<IEnumerable<string>> TypingAsync(RawClient client) =>
-            (await SoFarAsync(client)).Where(frame => (string?)frame["op"] == "typing").Select(frame => (string)frame["room"]!);
+            (await SoFarAsync(client))
+                .Where(frame => (string?)frame["op"] == "typing")
+                .Select(frame => (string)frame["room"]!);
     }
 
     [Fact]
@@ -58,19 +63,24 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
         using var folder = new TempFolder();
         await using var second = await RealNode.StartAsync(folder, "second");
         var rooms = second.Get<IChatRooms>();
-        foreach (var user in (string[])["max", "uma"]) await rooms.JoinAsync("raku", user);
+        foreach (var user in (string[])["max", "uma"])
+            await rooms.JoinAsync("raku", user);
         await using var streaming = await RawClient.GreetAsync(second.Url, "uma", HelloWithReads);
         await AskAsync(streaming, """ "cmd":"join","room":"raku","newest":0 """);
         await using var listing = await RawClient.GreetAsync(second.Url, "uma", HelloWithReads);
         List<long> said = [];
-        foreach (var text in (string[])["one", "two", "@uma three", "four", "gone", "six"]) said.Add((await rooms.SayAsync("raku", "max", text)).Seq);
+        foreach (var text in (string[])["one", "two", "@uma three", "four", "gone", "six"])
+            said.Add((await rooms.SayAsync("raku", "max", text)).Seq);
         await rooms.SayAsync("raku", "uma", "her own");
         var head = (await rooms.DeleteAsync("raku", "max", said[4])).Seq;
 
         await using (var first = await RealNode.StartAsync(folder, "first"))
         {
             await using var phone = await RawClient.GreetAsync(first.Url, "uma");
-            foreach (var (seq, unread, mentions) in ((long, int, int?)[])[(said[0], 4, 1), (said[2], 2, null), (said[3], 1, null)])
+            foreach (
+                var (seq, unread, mentions) in ((long, int, int?)[])
+                    [(said[0], 4, 1), (said[2], 2, null), (said[3], 1, null)]
+            )
             {
                 await AskAsync(phone, $""" "cmd":"read","room":"raku","seq":{seq}""");
                 foreach (var device in (RawClient[])[streaming, listing])
@@ -79,13 +89,24 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
                     while ((string?)(frame = (await device.NextAsync())!)["op"] == "items") { }
                     Assert.Equal(
                         ("read", "raku", seq, unread, mentions, head),
-                        ($"{frame["op"]}", $"{frame["room"]}", (long)frame["read"]!, (int)frame["unread"]!, (int?)frame["mentions"], (long)frame["head"]!));
+                        (
+                            $"{frame["op"]}",
+                            $"{frame["room"]}",
+                            (long)frame["read"]!,
+                            (int)frame["unread"]!,
+                            (int?)frame["mentions"],
+                            (long)frame["head"]!
+                        )
+                    );
                 }
             }
 
             // Until marks gather. Then the page closes without waiting for its answer, and its node stops.
-            for (var i = 0; i < ReadMarkWriter.CommitsAtOnce; i++) await AskAsync(phone, """ "cmd":"read","room":"raku","seq":1 """);
-            await phone.SendAsync($$"""{"op":"cmd","id":{{++_id}},"cmd":"read","room":"raku","seq":{{long.MaxValue}}}""");
+            for (var i = 0; i < ReadMarkWriter.CommitsAtOnce; i++)
+                await AskAsync(phone, """ "cmd":"read","room":"raku","seq":1 """);
+            await phone.SendAsync(
+                $$"""{"op":"cmd","id":{{++_id}},"cmd":"read","room":"raku","seq":{{long.MaxValue}}}"""
+            );
             await AskAsync(phone, """ "cmd":"ping" """);
         }
 
@@ -94,14 +115,16 @@ public sealed class RoomListTests(SharedNode shared) : IClassFixture<SharedNode>
 
     private static IEnumerable<string?> OpsOf(List<JsonObject> frames) => frames.Select(frame => (string?)frame["op"]);
 
-    private async Task AskAsync(RawClient client, string fields) => Assert.Equal("ok", (string?)(await client.AskAsync(++_id, fields))["op"]);
+    private async Task AskAsync(RawClient client, string fields) =>
+        Assert.Equal("ok", (string?)(await client.AskAsync(++_id, fields))["op"]);
 
     /// <summary>The frames that come before the answer to a ping.</summary>
     private async Task<List<JsonObject>> SoFarAsync(RawClient client)
     {
         await client.SendAsync($$"""{"op":"cmd","id":{{++_id}},"cmd":"ping"}""");
         List<JsonObject> frames = [];
-        while (await client.NextAsync() is { } frame && (long?)frame["id"] != _id) frames.Add(frame);
+        while (await client.NextAsync() is { } frame && (long?)frame["id"] != _id)
+            frames.Add(frame);
         return frames;
     }
 }

@@ -17,19 +17,29 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var ann = await RawClient.GreetAsync(shared.Url, _ann);
         await using var bob = await RawClient.GreetAsync(shared.Url, _bob);
         Told(await bob.AskAsync(1, $"\"cmd\":\"join\",{_private}"), "err", "NotInvited", "or you are not invited");
-        Assert.Equal("ok", (string?)(await ann.AskAsync(1, $"\"cmd\":\"create\",\"title\":\"Budget\",{_private}"))["op"]);
+        Assert.Equal(
+            "ok",
+            (string?)(await ann.AskAsync(1, $"\"cmd\":\"create\",\"title\":\"Budget\",{_private}"))["op"]
+        );
         Told(await bob.AskAsync(2, $"\"cmd\":\"join\",{_private}"), "err", "NotInvited", "or you are not invited");
         await ann.AskAsync(2, $"\"cmd\":\"say\",\"text\":\"before\",{_private}");
         await ann.AskAsync(3, $"\"cmd\":\"do\",\"act\":\"invite\",\"whom\":\"{_bob}\",{_private}");
         await bob.NextAsync("rooms"); // He is told, and finds it.
         var own = (await RoomsAsync(bob, 3))[0]!;
         Assert.Equal(("Budget", true), ((string?)own["title"], (bool?)own["invited"]));
-        Assert.Equal((4, 2), ((long)(await bob.AskAsync(4, $"\"cmd\":\"join\",{_private}"))["seq"]!, (long)(await RoomsAsync(ann, 4))[0]!["since"]! + 1));
+        Assert.Equal(
+            (4, 2),
+            (
+                (long)(await bob.AskAsync(4, $"\"cmd\":\"join\",{_private}"))["seq"]!,
+                (long)(await RoomsAsync(ann, 4))[0]!["since"]! + 1
+            )
+        );
         var page = await bob.AskAsync(5, $"\"cmd\":\"history\",\"after\":0,\"limit\":10,{_private}");
         Assert.Equal((4, "joined"), ((long)page["begins"]!, (string?)page["items"]![0]!["kind"]));
 
         await ann.AskAsync(5, $"\"cmd\":\"do\",\"act\":\"remove\",\"whom\":\"{_bob}\",{_private}");
-        while ((string?)(await bob.NextAsync())!["op"] is var op && op != "left") Assert.True(op is "items" or "rooms", op);
+        while ((string?)(await bob.NextAsync())!["op"] is var op && op != "left")
+            Assert.True(op is "items" or "rooms", op);
         Told(await bob.AskAsync(6, $"\"cmd\":\"say\",\"text\":\"?\",{_private}"), "err", "NotInRoom", "join it first");
     }
 
@@ -43,7 +53,10 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
         await bob.NextAsync("rooms");
         var own = (await RoomsAsync(bob, 1))[0]!;
         Assert.Equal((_ann, 1), ((string?)own["direct"], (long)own["unread"]!));
-        Assert.Equal(0, (long)(await bob.AskAsync(2, $"\"cmd\":\"join\",\"newest\":2,\"direct\":\"{_ann}\""))["after"]!);
+        Assert.Equal(
+            0,
+            (long)(await bob.AskAsync(2, $"\"cmd\":\"join\",\"newest\":2,\"direct\":\"{_ann}\""))["after"]!
+        );
         var items = await bob.NextAsync("items");
         Assert.Equal((_ann, "psst"), ((string?)items["direct"], (string?)items["items"]![1]!["text"]));
         await bob.AskAsync(3, $"\"cmd\":\"read\",\"seq\":2,\"direct\":\"{_ann}\"");
@@ -60,14 +73,30 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
         Assert.Equal(4, (long)(await ann.AskAsync(4, $"\"cmd\":\"edit\",\"seq\":2,\"text\":\"typo\",{_room}"))["seq"]!);
         await ann.AskAsync(5, $"\"cmd\":\"delete\",\"seq\":3,{_room}");
         await ann.AskAsync(6, $"\"cmd\":\"react\",\"seq\":2,\"text\":\"👍\",{_room}");
-        Told(await ann.AskAsync(7, $"\"cmd\":\"edit\",\"seq\":3,\"text\":\"again\",{_room}"), "err", "NoSuchMessage", "or it was deleted");
-        Told(await ann.AskAsync(8, $"\"cmd\":\"react\",\"seq\":2,\"text\":\"<b>\",{_room}"), "err", "BadCommand", "one emoji");
+        Told(
+            await ann.AskAsync(7, $"\"cmd\":\"edit\",\"seq\":3,\"text\":\"again\",{_room}"),
+            "err",
+            "NoSuchMessage",
+            "or it was deleted"
+        );
+        Told(
+            await ann.AskAsync(8, $"\"cmd\":\"react\",\"seq\":2,\"text\":\"<b>\",{_room}"),
+            "err",
+            "BadCommand",
+            "one emoji"
+        );
 
         var page = (await ann.AskAsync(9, $"\"cmd\":\"history\",\"before\":7,\"limit\":5,{_room}"))["items"]!.AsArray();
         Assert.Equal([2, 3, 4, 5, 6], page.Select(i => (long)i!["seq"]!));
-        Assert.Equal(("typo", true, _ann), ((string?)page[0]!["text"], (bool?)page[0]!["edited"], (string?)page[0]!["reactions"]!["👍"]![0]));
+        Assert.Equal(
+            ("typo", true, _ann),
+            ((string?)page[0]!["text"], (bool?)page[0]!["edited"], (string?)page[0]!["reactions"]!["👍"]![0])
+        );
         Assert.Equal(("", true, 2), ((string?)page[1]!["text"], (bool?)page[1]!["deleted"], (long)page[1]!["reply"]!));
-        Assert.Equal(("edited", 2, "typo"), ((string?)page[2]!["kind"], (long)page[2]!["of"]!, (string?)page[2]!["text"]));
+        Assert.Equal(
+            ("edited", 2, "typo"),
+            ((string?)page[2]!["kind"], (long)page[2]!["of"]!, (string?)page[2]!["text"])
+        );
         Assert.DoesNotContain("secret", page.ToJsonString(), StringComparison.Ordinal);
     }
 
@@ -76,10 +105,18 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
     {
         await using var ann = await RawClient.GreetAsync(shared.Url, _ann);
         await ann.AskAsync(1, $"\"cmd\":\"join\",{_room}");
-        for (var i = 2; i <= 21; i++) await ann.AskAsync(i, $"\"cmd\":\"say\",\"text\":\"{i}\",{_room}");
-        await using var again = await RawClient.GreetAsync(shared.Url, _ann, $"{{\"op\":\"hello\",\"v\":1,\"rooms\":[{{{_room},\"after\":3,\"newest\":5}}]}}");
+        for (var i = 2; i <= 21; i++)
+            await ann.AskAsync(i, $"\"cmd\":\"say\",\"text\":\"{i}\",{_room}");
+        await using var again = await RawClient.GreetAsync(
+            shared.Url,
+            _ann,
+            $"{{\"op\":\"hello\",\"v\":1,\"rooms\":[{{{_room},\"after\":3,\"newest\":5}}]}}"
+        );
         Assert.Equal(16, (long)(await again.NextAsync("skip"))["after"]!);
-        Assert.Equal([17, 18, 19, 20, 21], (await again.NextAsync("items"))["items"]!.AsArray().Select(i => (long)i!["seq"]!));
+        Assert.Equal(
+            [17, 18, 19, 20, 21],
+            (await again.NextAsync("items"))["items"]!.AsArray().Select(i => (long)i!["seq"]!)
+        );
     }
 
     [Fact]
@@ -89,7 +126,11 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
         await ann.AskAsync(1, $"\"cmd\":\"join\",{_room}");
         await ann.AskAsync(2, $"\"cmd\":\"say\",\"text\":\"first\",{_room}");
         Assert.Equal(2, (long)(await ann.AskAsync(2, $"\"cmd\":\"say\",\"text\":\"first\",{_room}"))["seq"]!);
-        await using var second = await RawClient.GreetAsync(shared.Url, _ann, $"{{\"op\":\"hello\",\"v\":1,\"token\":\"{ann.Token}\"}}");
+        await using var second = await RawClient.GreetAsync(
+            shared.Url,
+            _ann,
+            $"{{\"op\":\"hello\",\"v\":1,\"token\":\"{ann.Token}\"}}"
+        );
         Told((await ann.RestAsync())[^1], "bye", "BadToken", "Another connection");
         Assert.Equal("ok", (string?)(await second.AskAsync(3, $"\"cmd\":\"say\",\"text\":\"second\",{_room}"))["op"]);
     }
@@ -120,8 +161,14 @@ public class RoomRightsTests(SharedNode shared) : IClassFixture<SharedNode>
             // Bob's join.
         }
         Assert.Equal(("typing", _bob), ((string?)frame["op"], (string?)frame["user"]));
-        Assert.Equal([_ann, _bob], (await bob.AskAsync(3, $"\"cmd\":\"members\",\"limit\":10,{_room}"))["members"]!.AsArray().Select(m => (string?)m!["user"]));
+        Assert.Equal(
+            [_ann, _bob],
+            (await bob.AskAsync(3, $"\"cmd\":\"members\",\"limit\":10,{_room}"))["members"]!
+                .AsArray()
+                .Select(m => (string?)m!["user"])
+        );
     }
 
-    private static async Task<JsonArray> RoomsAsync(RawClient client, long id) => (await client.AskAsync(id, "\"cmd\":\"rooms\""))["rooms"]!.AsArray();
+    private static async Task<JsonArray> RoomsAsync(RawClient client, long id) =>
+        (await client.AskAsync(id, "\"cmd\":\"rooms\""))["rooms"]!.AsArray();
 }

@@ -19,14 +19,23 @@ public class SeveralNodesTests
         var nodes = await StartAsync(3, new MemoryCluster { Pushes = new Pushes(seed) });
         var users = await ConnectAsync(nodes);
         var joins = await JoinAllAsync(users);
-        await Task.WhenAll(users.SelectMany(user => Rooms.Select(room => Task.Run(async () =>
-        {
-            for (var i = 0; i < 50; i++) await user.Client.SayAsync(room, $"{user.Name} {room} {i}");
-        }))));
+        await Task.WhenAll(
+            users.SelectMany(user =>
+                Rooms.Select(room =>
+                    Task.Run(async () =>
+                    {
+                        for (var i = 0; i < 50; i++)
+                            await user.Client.SayAsync(room, $"{user.Name} {room} {i}");
+                    })
+                )
+            )
+        );
         await EverybodySawAllAsync(nodes[0].Cluster, users, joins);
         await users[0].UntilPresentAsync(users[^1].Name, present: true); // From the first node to the last.
-        foreach (var user in users) await user.DisposeAsync();
-        foreach (var node in nodes) await node.DisposeAsync();
+        foreach (var user in users)
+            await user.DisposeAsync();
+        foreach (var node in nodes)
+            await node.DisposeAsync();
     }
 
     [Theory]
@@ -39,19 +48,28 @@ public class SeveralNodesTests
         var joins = await JoinAllAsync(users);
         var stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var said = 0;
-        var traffic = users.Select(user => Task.Run(async () =>
-        {
-            var i = 0;
-            // A call that throws fails the test: in an orderly stop no command may be refused or in doubt.
-            for (var after = 0; after < 20; after += stop.Task.IsCompleted ? 1 : 0)
-            {
-                foreach (var room in Rooms) await user.Client.SayAsync(room, $"{user.Name} {room} {i}");
-                i++;
-                Interlocked.Increment(ref said);
-            }
-            return i;
-        })).ToList();
-        await Eventually.IsAsync("traffic flows", () => Volatile.Read(ref said) > 10 * users.Count || traffic.Any(t => t.IsFaulted), () => $"{said} rounds");
+        var traffic = users
+            .Select(user =>
+                Task.Run(async () =>
+                {
+                    var i = 0;
+                    // A call that throws fails the test: in an orderly stop no command may be refused or in doubt.
+                    for (var after = 0; after < 20; after += stop.Task.IsCompleted ? 1 : 0)
+                    {
+                        foreach (var room in Rooms)
+                            await user.Client.SayAsync(room, $"{user.Name} {room} {i}");
+                        i++;
+                        Interlocked.Increment(ref said);
+                    }
+                    return i;
+                })
+            )
+            .ToList();
+        await Eventually.IsAsync(
+            "traffic flows",
+            () => Volatile.Read(ref said) > 10 * users.Count || traffic.Any(t => t.IsFaulted),
+            () => $"{said} rounds"
+        );
         await nodes[stopped].StopAsync();
         stop.SetResult();
         var rounds = await Task.WhenAll(traffic).WaitAsync(TimeSpan.FromSeconds(60));
@@ -62,7 +80,12 @@ public class SeveralNodesTests
             Assert.Equal(nodes[1 - stopped].Name, user.Client.Node);
             foreach (var room in Rooms)
             {
-                var texts = nodes[0].Cluster.Room(room).Journal.Select(j => j.Event).OfType<SaidEvent>().Where(s => s.User == user.Name).Select(s => s.Text);
+                var texts = nodes[0]
+                    .Cluster.Room(room)
+                    .Journal.Select(j => j.Event)
+                    .OfType<SaidEvent>()
+                    .Where(s => s.User == user.Name)
+                    .Select(s => s.Text);
                 Assert.Equal(Enumerable.Range(0, count).Select(i => $"{user.Name} {room} {i}"), texts);
             }
             await user.DisposeAsync();
@@ -75,37 +98,65 @@ public class SeveralNodesTests
     {
         var cluster = new MemoryCluster();
         await using var node = await TestNode.StartAsync(new MemoryHost("b", cluster));
-        cluster.Nodes = [new ChatNode("oldest", "http://1"), .. cluster.Nodes, new ChatNode("nowhere", ""), new ChatNode("a", "http://2"), new ChatNode("youngest", "http://3")];
+        cluster.Nodes =
+        [
+            new ChatNode("oldest", "http://1"),
+            .. cluster.Nodes,
+            new ChatNode("nowhere", ""),
+            new ChatNode("a", "http://2"),
+            new ChatNode("youngest", "http://3"),
+        ];
         node.Host.HostOrder = ["a", "b", "never came"];
         await using var client = await RawClient.GreetAsync(node.Url, "ada");
-        Assert.Equal(["a", "b", "oldest", "youngest"], client.Welcome!["hosts"]!.AsArray().Select(h => (string?)h!["name"]));
+        Assert.Equal(
+            ["a", "b", "oldest", "youngest"],
+            client.Welcome!["hosts"]!.AsArray().Select(h => (string?)h!["name"])
+        );
         _ = node.LeaveAsync();
-        Assert.Equal(["a", "oldest", "youngest"], (await client.NextAsync("goaway"))["hosts"]!.AsArray().Select(h => (string?)h!["name"]));
+        Assert.Equal(
+            ["a", "oldest", "youngest"],
+            (await client.NextAsync("goaway"))["hosts"]!.AsArray().Select(h => (string?)h!["name"])
+        );
     }
 
     [Theory]
     [InlineData(Hosting.Affinity.User, true, false)]
     [InlineData(Hosting.Affinity.Ip, true, true)]
     [InlineData(Hosting.Affinity.None, false, false)]
-    public async Task Affinity_says_who_shares_an_order_and_a_node_that_goes_changes_nothing_else_in_it(Hosting.Affinity affinity, bool ofOneUser, bool ofOneAddress)
+    public async Task Affinity_says_who_shares_an_order_and_a_node_that_goes_changes_nothing_else_in_it(
+        Hosting.Affinity affinity,
+        bool ofOneUser,
+        bool ofOneAddress
+    )
     {
         var cluster = new MemoryCluster();
         await using var node = await TestNode.StartAsync(new MemoryHost("own", cluster) { Affinity = affinity });
-        cluster.Nodes = [.. cluster.Nodes, .. Enumerable.Range(1, 15).Select(i => new ChatNode($"n{i}", $"http://{i}"))];
-        await using RawClient ada = await RawClient.GreetAsync(node.Url, "ada"), phone = await RawClient.GreetAsync(node.Url, "ada"), bob = await RawClient.GreetAsync(node.Url, "bob");
+        cluster.Nodes =
+        [
+            .. cluster.Nodes,
+            .. Enumerable.Range(1, 15).Select(i => new ChatNode($"n{i}", $"http://{i}")),
+        ];
+        await using RawClient ada = await RawClient.GreetAsync(node.Url, "ada"),
+            phone = await RawClient.GreetAsync(node.Url, "ada"),
+            bob = await RawClient.GreetAsync(node.Url, "bob");
         var order = Names(ada.Welcome!);
-        Assert.Equal((ofOneUser, ofOneAddress), (order.SequenceEqual(Names(phone.Welcome!)), order.SequenceEqual(Names(bob.Welcome!))));
+        Assert.Equal(
+            (ofOneUser, ofOneAddress),
+            (order.SequenceEqual(Names(phone.Welcome!)), order.SequenceEqual(Names(bob.Welcome!)))
+        );
 
         node.Host.IsStranded = true;
         Assert.Equal(order.Except(["own"]), Names(await ada.NextAsync("goaway")));
 
-        static List<string> Names(System.Text.Json.Nodes.JsonNode frame) => [.. frame["hosts"]!.AsArray().Select(h => (string)h!["name"]!)];
+        static List<string> Names(System.Text.Json.Nodes.JsonNode frame) =>
+            [.. frame["hosts"]!.AsArray().Select(h => (string)h!["name"]!)];
     }
 
     private static async Task<ImmutableArray<TestNode>> StartAsync(int nodes, MemoryCluster cluster)
     {
         var started = ImmutableArray.CreateBuilder<TestNode>();
-        for (var i = 1; i <= nodes; i++) started.Add(await TestNode.StartAsync(new MemoryHost($"node{i}", cluster)));
+        for (var i = 1; i <= nodes; i++)
+            started.Add(await TestNode.StartAsync(new MemoryHost($"node{i}", cluster)));
         return started.ToImmutable();
     }
 
@@ -113,7 +164,8 @@ public class SeveralNodesTests
     {
         var users = new List<ChatUser>();
         foreach (var node in nodes)
-            for (var i = 0; i < 2; i++) users.Add(await ChatUser.ConnectAsync($"user {users.Count}", node.Url));
+            for (var i = 0; i < 2; i++)
+                users.Add(await ChatUser.ConnectAsync($"user {users.Count}", node.Url));
         return users;
     }
 
@@ -121,11 +173,16 @@ public class SeveralNodesTests
     {
         var joins = new Dictionary<(string, string), long>();
         foreach (var user in users)
-            foreach (var room in Rooms) joins[(user.Name, room)] = (await user.Client.JoinAsync(room)).Seq;
+        foreach (var room in Rooms)
+            joins[(user.Name, room)] = (await user.Client.JoinAsync(room)).Seq;
         return joins;
     }
 
-    private static async Task EverybodySawAllAsync(MemoryCluster cluster, List<ChatUser> users, Dictionary<(string User, string Room), long> joins)
+    private static async Task EverybodySawAllAsync(
+        MemoryCluster cluster,
+        List<ChatUser> users,
+        Dictionary<(string User, string Room), long> joins
+    )
     {
         foreach (var room in Rooms)
         {

@@ -14,11 +14,15 @@ public class SlowClientTests
         var text = new string('€', 8000); // 14 MB in all, more than the sockets hold.
         await Task.WhenAll(Enumerable.Range(0, 600).Select(_ => ada.Client.SayAsync("r", text)));
         await ada.UntilSeenAsync("r", 602);
-        await Eventually.IsAsync("the slow client's connection has ended", () =>
-        {
-            node.Host.Time.Advance(TimeSpan.FromSeconds(10)); // At each look, since a frame may still be under way.
-            return node.Cluster.Connections[("node1", "slow")] == 0;
-        }, () => "it goes on");
+        await Eventually.IsAsync(
+            "the slow client's connection has ended",
+            () =>
+            {
+                node.Host.Time.Advance(TimeSpan.FromSeconds(10)); // At each look, since a frame may still be under way.
+                return node.Cluster.Connections[("node1", "slow")] == 0;
+            },
+            () => "it goes on"
+        );
         Assert.Equal(603, await ada.Client.SayAsync("r", "still here"));
         Assert.Single(ada.Changes);
     }
@@ -31,7 +35,11 @@ public class SlowClientTests
         node.Host.Time.Advance(GatewayLimits.TokenEvery);
         var token = (string)(await client.NextAsync("token"))["token"]!;
         Assert.NotEqual(client.Token, token);
-        await using var again = await RawClient.GreetAsync(node.Url, "ada", $$"""{"op":"hello","v":1,"token":"{{token}}"}""");
+        await using var again = await RawClient.GreetAsync(
+            node.Url,
+            "ada",
+            $$"""{"op":"hello","v":1,"token":"{{token}}"}"""
+        );
         Assert.Equal((string?)client.Welcome!["client"], (string?)again.Welcome!["client"]);
     }
 }

@@ -20,7 +20,8 @@ public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
         var room = Guid.NewGuid().ToString("N");
         await far.Client.JoinAsync(room);
         var since = Stopwatch.GetTimestamp();
-        for (var i = 0; i < 4; i++) await far.Client.SayAsync(room, $"{i}");
+        for (var i = 0; i < 4; i++)
+            await far.Client.SayAsync(room, $"{i}");
         Assert.InRange(Stopwatch.GetElapsedTime(since), 4 * RoundTrip, 8 * RoundTrip);
         await far.UntilSeenAsync(room, 5);
         Assert.Equal(0, far.Client.FailOvers);
@@ -49,8 +50,14 @@ public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
             while (true)
             {
                 TcpClient near;
-                try { near = await _listener.AcceptTcpClientAsync(); }
-                catch (Exception over) when (over is SocketException or ObjectDisposedException) { return; }
+                try
+                {
+                    near = await _listener.AcceptTcpClientAsync();
+                }
+                catch (Exception over) when (over is SocketException or ObjectDisposedException)
+                {
+                    return;
+                }
                 _ = ServeAsync(near);
             }
         }
@@ -62,7 +69,10 @@ public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
             {
                 await Task.Delay(RoundTrip);
                 await far.ConnectAsync(_target.Host, _target.Port);
-                await Task.WhenAny(CarryAsync(near.GetStream(), far.GetStream()), CarryAsync(far.GetStream(), near.GetStream()));
+                await Task.WhenAny(
+                    CarryAsync(near.GetStream(), far.GetStream()),
+                    CarryAsync(far.GetStream(), near.GetStream())
+                );
             }
         }
 
@@ -73,7 +83,8 @@ public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
             try
             {
                 var buffer = new byte[64 * 1024];
-                while (await from.ReadAsync(buffer) is > 0 and var length) onTheWay.Writer.TryWrite((Stopwatch.GetTimestamp(), buffer[..length]));
+                while (await from.ReadAsync(buffer) is > 0 and var length)
+                    onTheWay.Writer.TryWrite((Stopwatch.GetTimestamp(), buffer[..length]));
             }
             catch (IOException)
             {
@@ -86,7 +97,8 @@ public class SlowLinkTests(SharedNode shared) : IClassFixture<SharedNode>
             {
                 await foreach (var (at, bytes) in onTheWay.Reader.ReadAllAsync())
                 {
-                    if ((RoundTrip / 2) - Stopwatch.GetElapsedTime(at) is var left && left > TimeSpan.Zero) await Task.Delay(left);
+                    if ((RoundTrip / 2) - Stopwatch.GetElapsedTime(at) is var left && left > TimeSpan.Zero)
+                        await Task.Delay(left);
                     await to.WriteAsync(bytes);
                 }
             }

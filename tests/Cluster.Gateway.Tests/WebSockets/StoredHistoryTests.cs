@@ -20,27 +20,36 @@ public sealed class StoredHistoryTests : IDisposable
         await using var reader = new ClusterClient(new ClusterClientOptions { Hosts = [url], User = "kim" });
         var shown = new ConcurrentDictionary<long, string?>();
         reader.ItemsReceived += got => got.Items.ToList().ForEach(item => shown[item.Seq] = item.Text);
-        reader.Rewound += rewound => shown.Keys.Where(seq => seq > rewound.After).ToList().ForEach(seq => shown.TryRemove(seq, out _));
+        reader.Rewound += rewound =>
+            shown.Keys.Where(seq => seq > rewound.After).ToList().ForEach(seq => shown.TryRemove(seq, out _));
         await using (node)
         {
             await reader.ConnectAsync(cancel);
             await reader.JoinAsync("yard", cancel);
             await reader.SayAsync("yard", "kept", cancel);
             _folder.Execute($"VACUUM INTO '{_folder.At("backup.db")}'");
-            for (var i = 0; i < 6; i++) await reader.SayAsync("yard", "lost", cancel);
+            for (var i = 0; i < 6; i++)
+                await reader.SayAsync("yard", "lost", cancel);
             await ShowsAsync(["kept", .. Enumerable.Repeat("lost", 6)]);
         }
 
-        foreach (var file in Directory.GetFiles(_folder.At(""), "cluster.db*")) File.Delete(file);
+        foreach (var file in Directory.GetFiles(_folder.At(""), "cluster.db*"))
+            File.Delete(file);
         File.Move(_folder.At("backup.db"), _folder.At("cluster.db"));
         await using (var elsewhere = await RealNode.StartAsync(_folder))
         await using (var writer = await ChatUser.ConnectAsync("kim", elsewhere.Url))
-            for (var i = 0; i < saidAfter; i++) await writer.Client.SayAsync("yard", "new", cancel);
+            for (var i = 0; i < saidAfter; i++)
+                await writer.Client.SayAsync("yard", "new", cancel);
         await using var back = await RealNode.StartAsync(_folder, url: url);
 
         await ShowsAsync(["kept", .. Enumerable.Repeat("new", saidAfter)]);
 
-        Task ShowsAsync(string[] texts) => Eventually.IsAsync(string.Join(' ', texts), () => Texts().SequenceEqual(texts), () => string.Join(' ', Texts()));
+        Task ShowsAsync(string[] texts) =>
+            Eventually.IsAsync(
+                string.Join(' ', texts),
+                () => Texts().SequenceEqual(texts),
+                () => string.Join(' ', Texts())
+            );
         IEnumerable<string?> Texts() => shown.ToArray().OrderBy(item => item.Key).Select(item => item.Value);
     }
 
@@ -53,7 +62,8 @@ public sealed class StoredHistoryTests : IDisposable
         await using var reader = await ChatUser.ConnectAsync("kim", url);
         await using (node)
         {
-            await using (var before = await ChatUser.ConnectAsync("kim", url)) await before.Client.JoinAsync("yard", cancel);
+            await using (var before = await ChatUser.ConnectAsync("kim", url))
+                await before.Client.JoinAsync("yard", cancel);
             await reader.Client.SayAsync("yard", "kept", cancel);
             await reader.Client.SayAsync("yard", "lost", cancel);
             await reader.Client.JoinNewestAsync("yard", 0, cancel);
@@ -84,12 +94,17 @@ public sealed class StoredHistoryTests : IDisposable
             file = plan.Id;
             string[] commands =
             [
-                "\"join\",\"room\":\"quiet\"", "\"say\",\"room\":\"quiet\",\"text\":\"old words\"",
-                    "\"do\",\"room\":\"quiet\",\"act\":\"ban\",\"whom\":\"kim\"",
-                "\"join\",\"direct\":\"kim\"", "\"say\",\"direct\":\"kim\",\"text\":\"old words\"",
-                "\"join\",\"conference\":\"over\"", "\"say\",\"conference\":\"over\",\"text\":\"old words\"", "\"do\",\"conference\":\"over\",\"act\":\"end\"",
+                "\"join\",\"room\":\"quiet\"",
+                "\"say\",\"room\":\"quiet\",\"text\":\"old words\"",
+                "\"do\",\"room\":\"quiet\",\"act\":\"ban\",\"whom\":\"kim\"",
+                "\"join\",\"direct\":\"kim\"",
+                "\"say\",\"direct\":\"kim\",\"text\":\"old words\"",
+                "\"join\",\"conference\":\"over\"",
+                "\"say\",\"conference\":\"over\",\"text\":\"old words\"",
+                "\"do\",\"conference\":\"over\",\"act\":\"end\"",
             ];
-            foreach (var (id, command) in commands.Index()) Assert.Equal("ok", (string?)(await raw.AskAsync(id + 1, $"\"cmd\":{command}"))["op"]);
+            foreach (var (id, command) in commands.Index())
+                Assert.Equal("ok", (string?)(await raw.AskAsync(id + 1, $"\"cmd\":{command}"))["op"]);
         }
 
         _folder.Execute("UPDATE ac_journal SET created = created - 400 * 864000000000");
@@ -97,21 +112,39 @@ public sealed class StoredHistoryTests : IDisposable
         await using var later = await RealNode.StartAsync(_folder, clock: clock);
         await using var client = await RawClient.GreetAsync(later.Url, "lea");
 
-        Assert.Empty((await client.AskAsync(1, "\"cmd\":\"history\",\"room\":\"visited\",\"after\":0,\"limit\":9"))["items"]!.AsArray());
+        Assert.Empty(
+            (await client.AskAsync(1, "\"cmd\":\"history\",\"room\":\"visited\",\"after\":0,\"limit\":9"))[
+                "items"
+            ]!.AsArray()
+        );
         Assert.Empty((await client.AskAsync(2, "\"cmd\":\"search\",\"text\":\"old\",\"limit\":9"))["found"]!.AsArray());
-        Assert.Equal("NoSuchFile", (string?)(await client.AskAsync(3, $"\"cmd\":\"file\",\"room\":\"visited\",\"file\":\"{file}\""))["code"]);
-        const string Left = "SELECT (SELECT count(*) FROM ac_journal WHERE instr(message, 'old words') OR NOT deleted) + (SELECT count(*) FROM ac_file)";
-        await Eventually.IsAsync("no old row is left", () =>
-        {
-            clock.Advance(TimeSpan.FromSeconds(1));
-            return _folder.Execute(Left) is 0L;
-        }, () => $"{_folder.Execute(Left)} rows");
+        Assert.Equal(
+            "NoSuchFile",
+            (string?)(await client.AskAsync(3, $"\"cmd\":\"file\",\"room\":\"visited\",\"file\":\"{file}\""))["code"]
+        );
+        const string Left =
+            "SELECT (SELECT count(*) FROM ac_journal WHERE instr(message, 'old words') OR NOT deleted) + (SELECT count(*) FROM ac_file)";
+        await Eventually.IsAsync(
+            "no old row is left",
+            () =>
+            {
+                clock.Advance(TimeSpan.FromSeconds(1));
+                return _folder.Execute(Left) is 0L;
+            },
+            () => $"{_folder.Execute(Left)} rows"
+        );
 
-        Assert.Equal(4, (long)(await client.AskAsync(4, "\"cmd\":\"say\",\"room\":\"quiet\",\"text\":\"new words\""))["seq"]!);
+        Assert.Equal(
+            4,
+            (long)(await client.AskAsync(4, "\"cmd\":\"say\",\"room\":\"quiet\",\"text\":\"new words\""))["seq"]!
+        );
         await using var kim = await RawClient.GreetAsync(later.Url, "kim");
         Assert.Equal("Removed", (string?)(await kim.AskAsync(1, "\"cmd\":\"join\",\"room\":\"quiet\""))["code"]);
         Assert.Equal("Ended", (string?)(await kim.AskAsync(2, "\"cmd\":\"join\",\"conference\":\"over\""))["code"]);
-        Assert.Equal(0, (int)Assert.Single((await kim.AskAsync(3, "\"cmd\":\"rooms\""))["rooms"]!.AsArray())!["unread"]!);
+        Assert.Equal(
+            0,
+            (int)Assert.Single((await kim.AskAsync(3, "\"cmd\":\"rooms\""))["rooms"]!.AsArray())!["unread"]!
+        );
     }
 
     [Fact]
@@ -121,10 +154,16 @@ public sealed class StoredHistoryTests : IDisposable
         await using var node = await RealNode.StartAsync(_folder);
         await using var lea = await ChatUser.ConnectAsync("lea", node.Url);
         await lea.Client.JoinAsync("yard", cancel);
-        var plan = await lea.Client.AttachAsync("yard", "plan.txt", new MemoryStream(new byte[600_000]), cancel: cancel);
+        var plan = await lea.Client.AttachAsync(
+            "yard",
+            "plan.txt",
+            new MemoryStream(new byte[600_000]),
+            cancel: cancel
+        );
         await lea.Client.SayAsync("yard", "the plan", [plan], cancel: cancel);
         await using var raw = await RawClient.GreetAsync(node.Url, "lea");
-        var path = (string)(await raw.AskAsync(1, $"\"cmd\":\"file\",\"room\":\"yard\",\"file\":\"{plan.Id}\""))["url"]!;
+        var path = (string)
+            (await raw.AskAsync(1, $"\"cmd\":\"file\",\"room\":\"yard\",\"file\":\"{plan.Id}\""))["url"]!;
         var address = new Uri(new UriBuilder(node.Url) { Scheme = "http" }.Uri, path);
         using var http = new HttpClient();
         Assert.Equal(600_000, (await http.GetByteArrayAsync(address, cancel)).Length);

@@ -19,19 +19,23 @@ public sealed class TallyServer : IAsyncLifetime
 
     internal TallyPolicy Policy { get; } = new();
 
-    internal IEntities<Tally, TallyCommand, TallyEvent> Tallies => Node.Get<IEntities<Tally, TallyCommand, TallyEvent>>();
+    internal IEntities<Tally, TallyCommand, TallyEvent> Tallies =>
+        Node.Get<IEntities<Tally, TallyCommand, TallyEvent>>();
 
-    public async ValueTask InitializeAsync() => Node = await RealNode.StartAsync(
-        _folder,
-        after: services => services
-            .Configure<ClusterGatewayOptions>(options => options.AllowsGuests = true)
-            .AddSingleton<IEntityPolicy<Tally, TallyCommand, TallyEvent>>(Policy)
-            .AddScoped<IEntityPolicy<int, TallyCommand, TallyEvent>, DefaultPolicy>(),
-        kinds: akka => akka
-            .WithEntities("tally", new TallyRules())
-            .WithEntities("shut", new IdleRules<int>(0))
-            .WithEntities("hidden", new IdleRules<string>("")),
-        configure: options => options.Limits.UserMessages = CommandsPerMinute);
+    public async ValueTask InitializeAsync() =>
+        Node = await RealNode.StartAsync(
+            _folder,
+            after: services =>
+                services
+                    .Configure<ClusterGatewayOptions>(options => options.AllowsGuests = true)
+                    .AddSingleton<IEntityPolicy<Tally, TallyCommand, TallyEvent>>(Policy)
+                    .AddScoped<IEntityPolicy<int, TallyCommand, TallyEvent>, DefaultPolicy>(),
+            kinds: akka =>
+                akka.WithEntities("tally", new TallyRules())
+                    .WithEntities("shut", new IdleRules<int>(0))
+                    .WithEntities("hidden", new IdleRules<string>("")),
+            configure: options => options.Limits.UserMessages = CommandsPerMinute
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -46,7 +50,8 @@ public sealed class TallyServer : IAsyncLifetime
     {
         public TState Initial => initial;
 
-        public Decision<TallyEvent> Decide(TState state, TallyCommand command, CommandContext context) => Decision.NoChange;
+        public Decision<TallyEvent> Decide(TState state, TallyCommand command, CommandContext context) =>
+            Decision.NoChange;
 
         public TState Apply(TState state, TallyEvent happened) => state;
     }
@@ -82,18 +87,21 @@ internal sealed class TallyRules : IEntityRules<Tally, TallyCommand, TallyEvent>
 {
     public Tally Initial => new(0);
 
-    public Decision<TallyEvent> Decide(Tally state, TallyCommand command, CommandContext context) => command switch
-    {
-        TallyCommand.Add { Amount: <= 0 } => Decision.Reject("TooLow"),
-        TallyCommand.Add add => new TallyEvent.Added(add.Amount, context.User),
-        TallyCommand.Label label => new TallyEvent.Labelled(label.Text),
-        TallyCommand.Clear => new TallyEvent.Added(-state.Sum),
-        _ => throw new InvalidOperationException("a secret of the rules"),
-    };
+    public Decision<TallyEvent> Decide(Tally state, TallyCommand command, CommandContext context) =>
+        command switch
+        {
+            TallyCommand.Add { Amount: <= 0 } => Decision.Reject("TooLow"),
+            TallyCommand.Add add => new TallyEvent.Added(add.Amount, context.User),
+            TallyCommand.Label label => new TallyEvent.Labelled(label.Text),
+            TallyCommand.Clear => new TallyEvent.Added(-state.Sum),
+            _ => throw new InvalidOperationException("a secret of the rules"),
+        };
 
-    public Tally Apply(Tally state, TallyEvent happened) => happened is TallyEvent.Added added ? new(state.Sum + added.Amount) : state;
+    public Tally Apply(Tally state, TallyEvent happened) =>
+        happened is TallyEvent.Added added ? new(state.Sum + added.Amount) : state;
 
-    public TallyEvent? Upgrade(string name, JsonElement data) => name == "raised" ? new TallyEvent.Added(data.GetProperty("step").GetInt32()) : null;
+    public TallyEvent? Upgrade(string name, JsonElement data) =>
+        name == "raised" ? new TallyEvent.Added(data.GetProperty("step").GetInt32()) : null;
 }
 
 /// <summary>Allows all but <c>clear</c>, unless a test has a rule for the user.</summary>
@@ -101,8 +109,12 @@ internal sealed class TallyPolicy : IEntityPolicy<Tally, TallyCommand, TallyEven
 {
     public ConcurrentDictionary<string, Func<ClaimsPrincipal, Task<bool>>> Rules { get; } = [];
 
-    public async ValueTask<bool> MaySendAsync(ClaimsPrincipal user, string id, TallyCommand command, CancellationToken cancel) =>
-        command is not TallyCommand.Clear && await MayWatchAsync(user, id, cancel);
+    public async ValueTask<bool> MaySendAsync(
+        ClaimsPrincipal user,
+        string id,
+        TallyCommand command,
+        CancellationToken cancel
+    ) => command is not TallyCommand.Clear && await MayWatchAsync(user, id, cancel);
 
     public async ValueTask<bool> MayWatchAsync(ClaimsPrincipal user, string id, CancellationToken cancel) =>
         !Rules.TryGetValue(user.Identity!.Name!, out var rule) || await rule(user);

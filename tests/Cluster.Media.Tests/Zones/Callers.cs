@@ -14,9 +14,11 @@ internal sealed class Callers(IPage page)
         return new Callers(page);
     }
 
-    public Task JoinAsync(string user, params string[] sends) => CallAsync<object>("callers.join(...given)", user, Offices.Conference, sends);
+    public Task JoinAsync(string user, params string[] sends) =>
+        CallAsync<object>("callers.join(...given)", user, Offices.Conference, sends);
 
-    public Task SendAsync(string user, params string[] kinds) => CallAsync<object>("callers.send(...given)", user, kinds);
+    public Task SendAsync(string user, params string[] kinds) =>
+        CallAsync<object>("callers.send(...given)", user, kinds);
 
     public Task LeaveAsync(string user) => CallAsync<object>("callers.leave(...given)", user);
 
@@ -27,15 +29,18 @@ internal sealed class Callers(IPage page)
 
     public Task<int> CountAsync(string user, string stream) => CallAsync<int>("callers.count(...given)", user, stream);
 
-    public Task ResizeAsync(string user, string stream, int width) => CallAsync<object>("callers.resize(...given)", user, stream, width);
+    public Task ResizeAsync(string user, string stream, int width) =>
+        CallAsync<object>("callers.resize(...given)", user, stream, width);
 
-    public Task<int> WidthAsync(string user, string stream) => CallAsync<int>("callers.seen(...given).element.videoWidth", user, stream);
+    public Task<int> WidthAsync(string user, string stream) =>
+        CallAsync<int>("callers.seen(...given).element.videoWidth", user, stream);
 
     /// <summary>The longest time without a new frame since the last call, in seconds.</summary>
     public Task<double> GapAsync(string user, string stream) =>
         CallAsync<double>("(seen => [seen.longest / 1000, seen.longest = 0][0])(callers.seen(...given))", user, stream);
 
-    public Task<int> ConnectionOfAsync(string user, string stream) => CallAsync<int>("callers.connection(...given)", user, stream);
+    public Task<int> ConnectionOfAsync(string user, string stream) =>
+        CallAsync<int>("callers.connection(...given)", user, stream);
 
     public Task<double> SentBytesAsync() => CallAsync<double>("callers.sentBytes()");
 
@@ -46,20 +51,28 @@ internal sealed class Callers(IPage page)
     {
         var least = await CountAsync(user, stream);
         var count = least;
-        await UntilAsync($"{user} gets {stream}", async () =>
-        {
-            count = await CountAsync(user, stream);
-            least = Math.Min(least, count);
-            return count >= least + more;
-        }, found: () => $"{count}, from {least}");
+        await UntilAsync(
+            $"{user} gets {stream}",
+            async () =>
+            {
+                count = await CountAsync(user, stream);
+                least = Math.Min(least, count);
+                return count >= least + more;
+            },
+            found: () => $"{count}, from {least}"
+        );
     }
 
     public Task UsesAsync(string user, int office)
     {
         string? node = null;
         return UntilAsync(
-            $"{user} uses node{office + 1}", async () => (node = await NodeOfAsync(user)) == $"node{office + 1}", found: () => node);
+            $"{user} uses node{office + 1}",
+            async () => (node = await NodeOfAsync(user)) == $"node{office + 1}",
+            found: () => node
+        );
     }
 
-    private Task<T> CallAsync<T>(string expression, params object?[] given) => page.EvaluateAsync<T>($"given => {expression}", given);
+    private Task<T> CallAsync<T>(string expression, params object?[] given) =>
+        page.EvaluateAsync<T>($"given => {expression}", given);
 }

@@ -7,54 +7,73 @@ namespace ActorCluster.Media.Tests;
 /// <summary>200 users join a conference at both offices, are heard at the other one, and leave. The last line says what is left over.</summary>
 internal static class Churn
 {
-    private const int Visitors = 200, AtOnce = 4;
+    private const int Visitors = 200,
+        AtOnce = 4;
 
     public static Task<int> RunAsync() => Offices.RunAsync(hasRelays: true, async offices =>
-    {
-        var (people, both) = (offices.People, (int[])[Head, Branch]);
-        foreach (var office in both)
         {
-            await people[office].JoinAsync($"speaker{office}", "audio", "screen");
-            await people[office].JoinAsync($"listener{office}");
-        }
-        await Task.WhenAll(both.Select(office => people[office].UsesAsync($"listener{office}", office)));
-        await Task.WhenAll(both.Select(office => people[office].GetsAsync($"listener{office}", $"speaker{1 - office} screen")));
-        await Task.Delay(TimeSpan.FromSeconds(8)); // Those who were moved close their first connections.
-        var before = await CountAsync(offices);
+            var (people, both) = (offices.People, (int[])[Head, Branch]);
+            foreach (var office in both)
+            {
+                await people[office].JoinAsync($"speaker{office}", "audio", "screen");
+                await people[office].JoinAsync($"listener{office}");
+            }
+            await Task.WhenAll(both.Select(office => people[office].UsesAsync($"listener{office}", office)));
+            await Task.WhenAll(
+                both.Select(office => people[office].GetsAsync($"listener{office}", $"speaker{1 - office} screen"))
+            );
+            await Task.Delay(TimeSpan.FromSeconds(8)); // Those who were moved close their first connections.
+            var before = await CountAsync(offices);
 
-        await Parallel.ForAsync(0, Visitors, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (i, _) =>
-        {
-            var office = i % 2;
-            await people[office].JoinAsync($"visitor{i}", "audio");
-            await people[1 - office].GetsAsync($"listener{1 - office}", $"visitor{i} audio", more: 1);
-            await people[office].LeaveAsync($"visitor{i}");
+            await Parallel.ForAsync(
+                0,
+                Visitors,
+                new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
+                async (i, _) =>
+                {
+                    var office = i % 2;
+                    await people[office].JoinAsync($"visitor{i}", "audio");
+                    await people[1 - office].GetsAsync($"listener{1 - office}", $"visitor{i} audio", more: 1);
+                    await people[office].LeaveAsync($"visitor{i}");
+                }
+            );
+            var after = before;
+            await UntilAsync(
+                "the relays are as before",
+                async () =>
+                    (after = await CountAsync(offices)).Relays == before.Relays
+                    && after.Forwarders == before.Forwarders,
+                found: () => $"{after}, and before {before}"
+            );
+
+            await people[Head].DoAsync("speaker0", "end");
+            var left = after.Ports;
+            await UntilAsync(
+                "all ports are closed",
+                async () => (left = await offices.OpenPortsAsync()) is [],
+                found: () => string.Join(", ", left)
+            );
+            Console.WriteLine(
+                new JsonObject
+                {
+                    ["scenario"] = "churn",
+                    ["joins"] = Visitors,
+                    ["relaysLeftOver"] = after.Relays - before.Relays,
+                    ["forwardersLeftOver"] = after.Forwarders - before.Forwarders,
+                    ["portsBefore"] = before.Ports.Count,
+                    ["portsAfter"] = after.Ports.Count,
+                    ["portsAfterTheEnd"] = left.Count,
+                    ["socketsBefore"] = string.Join(", ", before.Ports),
+                    ["socketsAfter"] = string.Join(", ", after.Ports),
+                }.ToJsonString()
+            );
+            Assert.Equal(before.Ports, after.Ports);
         });
-        var after = before;
-        await UntilAsync("the relays are as before", async () =>
-            (after = await CountAsync(offices)).Relays == before.Relays && after.Forwarders == before.Forwarders,
-            found: () => $"{after}, and before {before}");
 
-        await people[Head].DoAsync("speaker0", "end");
-        var left = after.Ports;
-        await UntilAsync(
-            "all ports are closed", async () => (left = await offices.OpenPortsAsync()) is [], found: () => string.Join(", ", left));
-        Console.WriteLine(new JsonObject
-        {
-            ["scenario"] = "churn",
-            ["joins"] = Visitors,
-            ["relaysLeftOver"] = after.Relays - before.Relays,
-            ["forwardersLeftOver"] = after.Forwarders - before.Forwarders,
-            ["portsBefore"] = before.Ports.Count,
-            ["portsAfter"] = after.Ports.Count,
-            ["portsAfterTheEnd"] = left.Count,
-            ["socketsBefore"] = string.Join(", ", before.Ports),
-            ["socketsAfter"] = string.Join(", ", after.Ports),
-        }.ToJsonString());
-        Assert.Equal(before.Ports, after.Ports);
-    });
-
-    private static async Task<(long Relays, int Forwarders, List<string> Ports)> CountAsync(Offices offices) => (
-        await offices.MetricAsync(Head, "media_relays") + await offices.MetricAsync(Branch, "media_relays"),
-        await offices.ForwardersAsync(Head) + await offices.ForwardersAsync(Branch),
-        await offices.OpenPortsAsync());
+    private static async Task<(long Relays, int Forwarders, List<string> Ports)> CountAsync(Offices offices) =>
+        (
+            await offices.MetricAsync(Head, "media_relays") + await offices.MetricAsync(Branch, "media_relays"),
+            await offices.ForwardersAsync(Head) + await offices.ForwardersAsync(Branch),
+            await offices.OpenPortsAsync()
+        );
 }

@@ -18,15 +18,19 @@ internal sealed class Zones(Offices offices)
     private Callers AtBranch => offices.People[Branch];
 
     /// <summary>With <c>--no-relays</c> it only measures the link, for comparison. <c>--short</c> has no measurement and no failure.</summary>
-    public static Task<int> RunAsync(string option) => Offices.RunAsync(hasRelays: option != "--no-relays", async offices =>
-    {
-        var zones = new Zones(offices);
-        await zones.AtHead.JoinAsync("ann", "audio", "camera");
-        if (option != "--short") await zones.MeasureLinkAsync(hasRelays: option != "--no-relays");
-        if (option != "--no-relays") await zones.MeetAsync();
-        if (option == "") await zones.FailAsync();
-        Console.WriteLine(zones._figures.ToJsonString());
-    });
+    public static Task<int> RunAsync(string option) =>
+        Offices.RunAsync(hasRelays: option != "--no-relays", async offices =>
+        {
+            var zones = new Zones(offices);
+            await zones.AtHead.JoinAsync("ann", "audio", "camera");
+            if (option != "--short")
+                await zones.MeasureLinkAsync(hasRelays: option != "--no-relays");
+            if (option != "--no-relays")
+                await zones.MeetAsync();
+            if (option == "")
+                await zones.FailAsync();
+            Console.WriteLine(zones._figures.ToJsonString());
+        });
 
     private async Task MeasureLinkAsync(bool hasRelays)
     {
@@ -35,7 +39,8 @@ internal sealed class Zones(Offices offices)
         await Task.Delay(s_measured); // The sender finds out what its connection carries.
         var one = await MeasureAsync();
         await WatchAsync(viewers[1..]);
-        if (hasRelays) await Task.WhenAll(viewers.Select(viewer => AtBranch.UsesAsync(viewer, Branch)));
+        if (hasRelays)
+            await Task.WhenAll(viewers.Select(viewer => AtBranch.UsesAsync(viewer, Branch)));
         await Task.WhenAll(viewers.Select(viewer => AtBranch.GetsAsync(viewer, "ann camera")));
         await Task.Delay(s_measured); // The first viewer closes the connection to the head office.
         var six = await MeasureAsync();
@@ -43,13 +48,17 @@ internal sealed class Zones(Offices offices)
         // A busy machine lowers the sender's rate, which must not count in our favour.
         var ratio = Math.Max(six.Link / one.Link, six.Link / six.Sent / (one.Link / one.Sent));
         _figures["linkRatio"] = Math.Round(ratio, 2);
-        Seen($"the link carries {one.Link:0} kbit/s for one viewer and {six.Link:0} for six; the sender sent {one.Sent:0} and {six.Sent:0}");
+        Seen(
+            $"the link carries {one.Link:0} kbit/s for one viewer and {six.Link:0} for six; the sender sent {one.Sent:0} and {six.Sent:0}"
+        );
         Assert.True(!hasRelays || ratio <= 1.3, $"Six viewers cost {ratio:0.00} times one.");
-        foreach (var viewer in viewers) await AtBranch.LeaveAsync(viewer);
+        foreach (var viewer in viewers)
+            await AtBranch.LeaveAsync(viewer);
 
         async Task WatchAsync(List<string> users)
         {
-            foreach (var user in users) await AtBranch.JoinAsync(user);
+            foreach (var user in users)
+                await AtBranch.JoinAsync(user);
             await Task.WhenAll(users.Select(user => AtBranch.GetsAsync(user, "ann camera")));
         }
 
@@ -79,10 +88,18 @@ internal sealed class Zones(Offices offices)
 
         foreach (var width in (int[])[200, 640])
         {
-            foreach (var user in (string[])["eve", "kim"]) await AtBranch.ResizeAsync(user, "ann camera", width);
+            foreach (var user in (string[])["eve", "kim"])
+                await AtBranch.ResizeAsync(user, "ann camera", width);
             await UntilAsync(
-                $"a picture for {width} px", () => AtBranch.WidthAsync("kim", "ann camera"), got => got < 240 == width < 240);
-            await UntilAsync($"the sizes for {width} px", () => offices.ForwardersAsync(Head), count => count == (width < 240 ? 2 : 4));
+                $"a picture for {width} px",
+                () => AtBranch.WidthAsync("kim", "ann camera"),
+                got => got < 240 == width < 240
+            );
+            await UntilAsync(
+                $"the sizes for {width} px",
+                () => offices.ForwardersAsync(Head),
+                count => count == (width < 240 ? 2 : 4)
+            );
         }
         Seen("small tiles get the small picture, and the large one stays off the link");
 
@@ -96,7 +113,11 @@ internal sealed class Zones(Offices offices)
             await AtHead.JoinAsync(user, "audio", "screen");
             await Task.WhenAll(AtBranch.GetsAsync("kim", $"{user} screen"), AtBranch.GetsAsync("kim", $"{user} audio"));
             await AtHead.DoAsync("ann", "remove", user);
-            await UntilAsync("the relays end", () => offices.MetricAsync(Branch, "media_relays"), relays => relays == 2);
+            await UntilAsync(
+                "the relays end",
+                () => offices.MetricAsync(Branch, "media_relays"),
+                relays => relays == 2
+            );
         }
         Seen("the relays of a removed sender end, and the next sender is seen");
     }
@@ -110,7 +131,9 @@ internal sealed class Zones(Offices offices)
         await offices.ChangeAsync(Branch, $"iptables -A INPUT -p udp --dport {FirstRelayPort}:{LastRelayPort} -j DROP");
         await UntilAsync(
             "all use one server",
-            async () => (Kim: await AtBranch.NodeOfAsync("kim"), Ann: await AtHead.NodeOfAsync("ann")), nodes => nodes.Kim == nodes.Ann);
+            async () => (Kim: await AtBranch.NodeOfAsync("kim"), Ann: await AtHead.NodeOfAsync("ann")),
+            nodes => nodes.Kim == nodes.Ann
+        );
         var gaps = await GapsAsync();
         _figures["cutBackSeconds"] = Math.Round(gaps.Max(), 1);
         Seen($"a firewall blocks the relays; all use one server, after {gaps.Max():0.0} s without video");
@@ -121,7 +144,10 @@ internal sealed class Zones(Offices offices)
     private async Task KillAsync(int office, string name, (Callers At, string User, string Stream) stays)
     {
         await SpreadAsync();
-        var (before, node) = (await stays.At.ConnectionOfAsync(stays.User, stays.Stream), await stays.At.NodeOfAsync(stays.User));
+        var (before, node) = (
+            await stays.At.ConnectionOfAsync(stays.User, stays.Stream),
+            await stays.At.NodeOfAsync(stays.User)
+        );
         Assert.True(before >= 0);
         offices.Nodes.KillJanus(office);
         await Task.Delay(TimeSpan.FromSeconds(1));
@@ -129,38 +155,60 @@ internal sealed class Zones(Offices offices)
         var gaps = await GapsAsync();
         _figures[$"{name}KilledBackSeconds"] = Math.Round(gaps.Max(), 1);
         _figures[$"{name}KilledOthersGapSeconds"] = Math.Round(gaps[kept], 1);
-        Seen($"the {name}'s media server was killed; everybody is back after {gaps.Max():0.0} s; the longest gap on the other was {gaps[kept]:0.0} s");
-        Assert.Equal((before, node), (await stays.At.ConnectionOfAsync(stays.User, stays.Stream), await stays.At.NodeOfAsync(stays.User)));
+        Seen(
+            $"the {name}'s media server was killed; everybody is back after {gaps.Max():0.0} s; the longest gap on the other was {gaps[kept]:0.0} s"
+        );
+        Assert.Equal(
+            (before, node),
+            (await stays.At.ConnectionOfAsync(stays.User, stays.Stream), await stays.At.NodeOfAsync(stays.User))
+        );
         await SpreadAsync();
     }
 
     /// <summary>Waits until each office uses its own server and is at rest.</summary>
     private async Task SpreadAsync()
     {
-        await Task.WhenAll(AtHead.UsesAsync("ann", Head), AtHead.UsesAsync("bob", Head), AtBranch.UsesAsync("eve", Branch), AtBranch.UsesAsync("kim", Branch));
+        await Task.WhenAll(
+            AtHead.UsesAsync("ann", Head),
+            AtHead.UsesAsync("bob", Head),
+            AtBranch.UsesAsync("eve", Branch),
+            AtBranch.UsesAsync("kim", Branch)
+        );
         await Task.Delay(TimeSpan.FromSeconds(4));
         await GapsAsync();
     }
 
     /// <summary>Once all pictures move: the longest gaps within the head office, within the branch, and across the link both ways.</summary>
-    private Task<double[]> GapsAsync() => Task.WhenAll(
-        new[] { (AtHead, "bob", "ann camera"), (AtBranch, "kim", "eve screen"), (AtHead, "bob", "eve screen"), (AtBranch, "kim", "ann camera") }
-            .Select(async pair =>
+    private Task<double[]> GapsAsync() =>
+        Task.WhenAll(
+            new[]
+            {
+                (AtHead, "bob", "ann camera"),
+                (AtBranch, "kim", "eve screen"),
+                (AtHead, "bob", "eve screen"),
+                (AtBranch, "kim", "ann camera"),
+            }.Select(async pair =>
             {
                 var (at, user, stream) = pair;
                 await at.GetsAsync(user, stream, more: 10);
                 return await at.GapAsync(user, stream);
-            }));
+            })
+        );
 
     /// <summary>Drops the RTCP to the sender's present ports, and lets STUN pass, so that its connection counts as connected.</summary>
     private async Task LoseFeedbackAsync()
     {
         foreach (var port in await AtHead.SendingPortsAsync())
-            await offices.ChangeAsync(Head, $"iptables -A INPUT -p udp --dport {port} -m u32 --u32 0>>22&0x3C@8>>30=2 -j DROP");
+            await offices.ChangeAsync(
+                Head,
+                $"iptables -A INPUT -p udp --dport {port} -m u32 --u32 0>>22&0x3C@8>>30=2 -j DROP"
+            );
         var watch = Stopwatch.StartNew();
         await AtHead.JoinAsync("late");
         await AtHead.GetsAsync("late", "ann camera");
-        Seen($"a firewall keeps the requests for key frames from a sender; a newcomer sees it after {watch.Elapsed.TotalSeconds:0.0} s");
+        Seen(
+            $"a firewall keeps the requests for key frames from a sender; a newcomer sees it after {watch.Elapsed.TotalSeconds:0.0} s"
+        );
     }
 
     private static async Task<bool> StandsStillAsync(Callers at, string user, string stream)

@@ -8,8 +8,7 @@ namespace ActorCluster.MultiNode.Tests.Demo;
 
 public class ChatInputTests
 {
-    private const string Lines =
-        """
+    private const string Lines = """
         {"t":60,"room":"a","user":"u1","kind":"join"}
         {"t":60,"room":"b","user":"u1","kind":"join"}
 
@@ -54,7 +53,9 @@ public class ChatInputTests
     [InlineData("""{"t":60,""", "f, line 2")]
     public void A_bad_line_is_named_with_its_number(string line, string named)
     {
-        var fault = Assert.Throws<CouldNotRunException>(() => ChatFile.Read(new StringReader(Lines.Split('\n')[0] + "\n" + line), "f"));
+        var fault = Assert.Throws<CouldNotRunException>(() =>
+            ChatFile.Read(new StringReader(Lines.Split('\n')[0] + "\n" + line), "f")
+        );
 
         Assert.Contains("f, line 2", fault.Message, StringComparison.Ordinal);
         Assert.Contains(named, fault.Message, StringComparison.Ordinal);
@@ -70,7 +71,8 @@ public class ChatInputTests
     public void Members_at_the_start_are_those_that_the_skipped_lines_leave(int skip, string members)
     {
         var log = ChatFile.Read(new StringReader(Lines), "f");
-        var found = new ChatWindow(log, skip, 1).MembersAtStart()
+        var found = new ChatWindow(log, skip, 1)
+            .MembersAtStart()
             .Select(m => $"{log.Users[m.Key]}:{string.Concat(m.Value.Select(r => log.Rooms[r]))}");
 
         Assert.Equal(members, string.Join(' ', found));
@@ -81,7 +83,10 @@ public class ChatInputTests
     {
         var log = TrafficGenerator.Generate(1, 1_000);
 
-        Assert.Equal([(100, 200), (450, 200), (800, 200)], ChatWindow.Spread(log, 100, 200, 3).Select(w => (w.First, w.Count)));
+        Assert.Equal(
+            [(100, 200), (450, 200), (800, 200)],
+            ChatWindow.Spread(log, 100, 200, 3).Select(w => (w.First, w.Count))
+        );
         Assert.Equal((900, 100), ChatWindow.Single(log, 900, 200) is var w ? (w.First, w.Count) : default);
         Assert.Equal(1_000, ChatWindow.Single(log, 0, 0).Count);
         Assert.Throws<CouldNotRunException>(() => ChatWindow.Spread(log, 0, 1_000, 2));
@@ -119,7 +124,8 @@ public class ChatInputTests
     [InlineData(0, "")]
     [InlineData(2, "45")]
     [InlineData(5, "12345")]
-    public void A_short_text_is_the_end_of_its_number(int length, string text) => Assert.Equal(text, MessageText.Of(12_345, length));
+    public void A_short_text_is_the_end_of_its_number(int length, string text) =>
+        Assert.Equal(text, MessageText.Of(12_345, length));
 
     [Fact]
     public void A_long_text_begins_with_its_number_and_has_exactly_its_length()
@@ -140,7 +146,11 @@ public class ChatInputTests
     [InlineData("--speed", "needs a value")]
     [InlineData("--fast", "--fast is not an option")]
     public void A_bad_command_line_says_what_is_wrong(string line, string says) =>
-        Assert.Contains(says, Assert.Throws<CouldNotRunException>(() => DemoOptions.Parse(line.Split(' '))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            says,
+            Assert.Throws<CouldNotRunException>(() => DemoOptions.Parse(line.Split(' '))).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_rolling_restart_kills_nobody() => Assert.Equal(0, DemoOptions.Parse(["--rolling"]).Kill);

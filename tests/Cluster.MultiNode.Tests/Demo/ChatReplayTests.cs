@@ -30,7 +30,8 @@ public class ChatReplayTests
         {
             Drops = (user, room, seq) =>
             {
-                if (dropped is null && seq > 500) dropped = (user, room, seq);
+                if (dropped is null && seq > 500)
+                    dropped = (user, room, seq);
                 return dropped == (user, room, seq);
             },
         };
@@ -56,8 +57,7 @@ public class ChatReplayTests
     [Fact]
     public async Task Who_speaks_unknown_joins_first_and_who_left_all_rooms_comes_back_as_a_fresh_client()
     {
-        const string lines =
-            """
+        const string lines = """
             {"t":60,"room":"a","user":"u1","kind":"part"}
             {"t":60,"user":"u1","kind":"quit"}
             {"t":60,"room":"a","user":"u1","kind":"say","len":3}
@@ -68,7 +68,10 @@ public class ChatReplayTests
             {"t":60,"room":"b","user":"u1","kind":"join"}
             """;
         var rooms = new FakeRooms();
-        var (check, state) = await ReplayAsync(ChatWindow.Single(ChatFile.Read(new StringReader(lines), "f"), 0, 0), rooms);
+        var (check, state) = await ReplayAsync(
+            ChatWindow.Single(ChatFile.Read(new StringReader(lines), "f"), 0, 0),
+            rooms
+        );
 
         Assert.True(check.Clean, string.Join('\n', check.Notes));
         Assert.Equal((2, 2, 3, 3), (state.ImpliedJoins, state.Ignored, rooms.Connects, state.Histories.Count));
@@ -77,7 +80,10 @@ public class ChatReplayTests
 
     private static async Task<(CheckResult Check, ReplayState State)> ReplayAsync(ChatWindow window, FakeRooms rooms)
     {
-        var state = new ReplayState((_, user, history) => rooms.Client(user, history), TestContext.Current.CancellationToken);
+        var state = new ReplayState(
+            (_, user, history) => rooms.Client(user, history),
+            TestContext.Current.CancellationToken
+        );
         var replay = new ChatReplay(window, state);
         await replay.JoinMembersAsync();
         await replay.RunAsync(new NoFaultPlan(), speed: 0);

@@ -26,17 +26,20 @@ internal sealed class FakeRooms
 
     private long Append(string room, RowKind kind, string user, string text)
     {
-        if (!_journals.TryGetValue(room, out var journal)) _journals[room] = journal = new();
+        if (!_journals.TryGetValue(room, out var journal))
+            _journals[room] = journal = new();
         var seq = journal.Head + 1;
         journal.Add(seq, kind, RowHash.Of(kind, user, text), 1, ++_command);
         foreach (var (member, (client, _)) in MembersOf(room))
-            if (!Drops(member, room, seq)) client.DeliverItem(room, kind, seq, user, text);
+            if (!Drops(member, room, seq))
+                client.DeliverItem(room, kind, seq, user, text);
         return seq;
     }
 
     private Dictionary<string, (ClientHistory Client, long Seq)> MembersOf(string room)
     {
-        if (!_members.TryGetValue(room, out var members)) _members[room] = members = [];
+        if (!_members.TryGetValue(room, out var members))
+            _members[room] = members = [];
         return members;
     }
 
@@ -50,7 +53,8 @@ internal sealed class FakeRooms
 
         public Task ConnectAsync(CancellationToken stopping)
         {
-            lock (rooms._lock) rooms.Connects++;
+            lock (rooms._lock)
+                rooms.Connects++;
             return Task.CompletedTask;
         }
 
@@ -60,7 +64,8 @@ internal sealed class FakeRooms
             lock (rooms._lock)
             {
                 var members = rooms.MembersOf(room);
-                if (members.TryGetValue(user, out var known)) return known.Seq;
+                if (members.TryGetValue(user, out var known))
+                    return known.Seq;
                 var seq = rooms.Append(room, RowKind.Joined, user, "");
                 members[user] = (history, seq);
                 return seq;
@@ -72,7 +77,8 @@ internal sealed class FakeRooms
             lock (rooms._lock)
             {
                 rooms.MembersOf(room).Remove(user);
-                if (rooms.Forgets(user, room)) return Task.FromResult(0L);
+                if (rooms.Forgets(user, room))
+                    return Task.FromResult(0L);
                 return Task.FromResult(rooms.Append(room, RowKind.Left, user, ""));
             }
         }
@@ -80,7 +86,8 @@ internal sealed class FakeRooms
         public async Task<long> SayAsync(string room, string text, CancellationToken stopping)
         {
             long seq;
-            lock (rooms._lock) seq = rooms.Append(room, RowKind.Message, user, text);
+            lock (rooms._lock)
+                seq = rooms.Append(room, RowKind.Message, user, text);
             await Task.Yield();
             return seq;
         }

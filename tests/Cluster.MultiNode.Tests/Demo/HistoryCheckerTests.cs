@@ -66,9 +66,11 @@ public class HistoryCheckerTests
         ann.Join(Room, 1);
         bob.Join(Room, 2);
         scene.Deliver(ann, 2);
-        if (wrongOneFirst) bob.DeliverItem(Room, RowKind.Message, 3, "cid", "ho");
+        if (wrongOneFirst)
+            bob.DeliverItem(Room, RowKind.Message, 3, "cid", "ho");
         scene.Deliver(ann, 3);
-        if (!wrongOneFirst) bob.DeliverItem(Room, RowKind.Message, 3, "cid", "ho");
+        if (!wrongOneFirst)
+            bob.DeliverItem(Room, RowKind.Message, 3, "cid", "ho");
 
         var check = scene.Check();
 
@@ -79,14 +81,17 @@ public class HistoryCheckerTests
     [Fact]
     public void A_digest_over_a_message_hides_it_and_counts_as_lost()
     {
-        var check = Scene.Clean(
-            (ann, scene) =>
-            {
-                scene.Deliver(ann, 3);
-                ann.DeliverDigest(Room, 4, new(6, Joined: 0, Left: 1, Members: 2));
-                scene.Deliver(ann, 9, 10);
-            },
-            annSees: false).Check();
+        var check = Scene
+            .Clean(
+                (ann, scene) =>
+                {
+                    scene.Deliver(ann, 3);
+                    ann.DeliverDigest(Room, 4, new(6, Joined: 0, Left: 1, Members: 2));
+                    scene.Deliver(ann, 9, 10);
+                },
+                annSees: false
+            )
+            .Check();
 
         Assert.Equal(2, check.Lost);
         Assert.Equal(0, check.NoticesMissing);
@@ -99,14 +104,22 @@ public class HistoryCheckerTests
     [InlineData(2, 2, 2, 3, false)]
     [InlineData(2, 2, 0, 3, false)] // Counts half of what it stands for.
     [InlineData(2, 6, 4, 3, false)] // Reaches back before the first row.
-    public void A_digest_counts_the_joins_the_leaves_and_the_members_of_the_store(int from, int joined, int left, int members, bool clean)
+    public void A_digest_counts_the_joins_the_leaves_and_the_members_of_the_store(
+        int from,
+        int joined,
+        int left,
+        int members,
+        bool clean
+    )
     {
         var scene = new Scene();
         scene.Store(RowKind.Created, "ann");
-        foreach (var user in (string[])["bob", "cid", "dan"]) scene.Store(RowKind.Joined, user);
+        foreach (var user in (string[])["bob", "cid", "dan"])
+            scene.Store(RowKind.Joined, user);
         scene.Store(RowKind.Left, "cid");
         scene.Store(RowKind.Message, "ann", "hi");
-        foreach (var user in (string[])["bob", "dan"]) scene.Client(user).JoinUnanswered(Room);
+        foreach (var user in (string[])["bob", "dan"])
+            scene.Client(user).JoinUnanswered(Room);
         var cid = scene.Client("cid");
         cid.Join(Room, 3);
         scene.Deliver(cid, 4);
@@ -114,7 +127,8 @@ public class HistoryCheckerTests
         var ann = scene.Client("ann");
         ann.Join(Room, 1);
         ann.Acknowledge(ann.Send(Room, "hi"), 6);
-        if (from > 2) scene.Deliver(ann, 2);
+        if (from > 2)
+            scene.Deliver(ann, 2);
         ann.DeliverDigest(Room, from, new(5, joined, left, members));
         scene.Deliver(ann, 6);
         var check = scene.Check();
@@ -149,22 +163,34 @@ public class HistoryCheckerTests
     {
         Assert.True(Scene.Clean((ann, _) => ann.Send(Room, "unknown")).Check().Clean);
 
-        var stored = Scene.Clean((ann, scene) =>
-        {
-            ann.Send(Room, "unknown");
-            scene.Store(RowKind.Message, "ann", "unknown");
-            scene.Deliver(ann, 11);
-        }).Check();
+        var stored = Scene
+            .Clean(
+                (ann, scene) =>
+                {
+                    ann.Send(Room, "unknown");
+                    scene.Store(RowKind.Message, "ann", "unknown");
+                    scene.Deliver(ann, 11);
+                }
+            )
+            .Check();
         Assert.Equal((1, 0), (stored.Lost, stored.Duplicated)); // bob did not see it; the row itself is fine.
     }
 
     [Fact]
     public void A_stored_message_that_nobody_sent_is_a_duplicate() =>
-        Assert.Equal(1, Scene.Clean((ann, scene) =>
-        {
-            scene.Store(RowKind.Message, "ann", "yes");
-            scene.Deliver(ann, 11);
-        }).Check().Duplicated);
+        Assert.Equal(
+            1,
+            Scene
+                .Clean(
+                    (ann, scene) =>
+                    {
+                        scene.Store(RowKind.Message, "ann", "yes");
+                        scene.Deliver(ann, 11);
+                    }
+                )
+                .Check()
+                .Duplicated
+        );
 
     [Fact]
     public void A_command_that_took_effect_twice_is_a_duplicate()
@@ -185,14 +211,22 @@ public class HistoryCheckerTests
 
     [Fact]
     public void Messages_stored_against_the_order_of_their_sending_are_out_of_order() =>
-        Assert.Equal(1, Scene.Clean((ann, scene) =>
-        {
-            scene.Store(RowKind.Message, "ann", "second");
-            scene.Store(RowKind.Message, "ann", "first");
-            scene.Deliver(ann, 11, 12);
-            ann.Acknowledge(ann.Send(Room, "first"), 12);
-            ann.Acknowledge(ann.Send(Room, "second"), 11);
-        }).Check().OutOfOrder);
+        Assert.Equal(
+            1,
+            Scene
+                .Clean(
+                    (ann, scene) =>
+                    {
+                        scene.Store(RowKind.Message, "ann", "second");
+                        scene.Store(RowKind.Message, "ann", "first");
+                        scene.Deliver(ann, 11, 12);
+                        ann.Acknowledge(ann.Send(Room, "first"), 12);
+                        ann.Acknowledge(ann.Send(Room, "second"), 11);
+                    }
+                )
+                .Check()
+                .OutOfOrder
+        );
 
     [Fact]
     public void An_acknowledged_join_that_the_store_does_not_have_is_lost()
@@ -217,11 +251,15 @@ public class HistoryCheckerTests
     {
         Assert.True(Scene.Clean((ann, _) => ann.LeaveUnanswered(Room)).Check().Clean);
 
-        var stored = Scene.Clean((ann, scene) =>
-        {
-            ann.LeaveUnanswered(Room);
-            scene.Store(RowKind.Left, "ann");
-        }).Check();
+        var stored = Scene
+            .Clean(
+                (ann, scene) =>
+                {
+                    ann.LeaveUnanswered(Room);
+                    scene.Store(RowKind.Left, "ann");
+                }
+            )
+            .Check();
         Assert.Equal((0, 0, 1), (stored.Unasked, stored.RowsExcused, stored.NoticesMissing)); // bob was not told; the row itself is fine.
     }
 
@@ -248,7 +286,10 @@ public class HistoryCheckerTests
     [InlineData(nameof(RowKind.Joined), "ann")] // A member since 8.
     [InlineData(nameof(RowKind.Created), "ann")]
     [InlineData(nameof(RowKind.Left), "dan")]
-    public void A_doubled_join_or_leave_is_a_duplicate_even_where_a_command_without_an_answer_might_explain_it(string kind, string user)
+    public void A_doubled_join_or_leave_is_a_duplicate_even_where_a_command_without_an_answer_might_explain_it(
+        string kind,
+        string user
+    )
     {
         var scene = Scene.Clean((ann, _) => ann.JoinUnanswered(Room));
         scene.Client("dan");
@@ -260,32 +301,54 @@ public class HistoryCheckerTests
     [Fact]
     public void A_join_acknowledged_to_a_second_stay_is_lost_unless_the_first_one_may_go_on()
     {
-        Assert.Equal(1, Scene.Clean((ann, scene) => scene.Client("ann").Join(Room, 2), annSees: true).Check().Notes.Count(n => n.Contains("to a second stay", StringComparison.Ordinal)));
+        Assert.Equal(
+            1,
+            Scene
+                .Clean((ann, scene) => scene.Client("ann").Join(Room, 2), annSees: true)
+                .Check()
+                .Notes.Count(n => n.Contains("to a second stay", StringComparison.Ordinal))
+        );
 
-        var check = Scene.Clean((ann, scene) =>
-        {
-            ann.LeaveUnanswered(Room);
-            var again = scene.Client("ann");
-            again.Join(Room, 8);
-            scene.Deliver(again, 9, 10);
-        }).Check();
+        var check = Scene
+            .Clean(
+                (ann, scene) =>
+                {
+                    ann.LeaveUnanswered(Room);
+                    var again = scene.Client("ann");
+                    again.Join(Room, 8);
+                    scene.Deliver(again, 9, 10);
+                }
+            )
+            .Check();
         Assert.True(check.Clean, string.Join('\n', check.Notes));
     }
 
     [Fact]
     public void A_row_from_after_the_leave_is_a_stray() =>
-        Assert.Equal(1, Scene.Clean((ann, scene) => scene.Deliver(ann, 3, 4, 5, 6, 7, 9, 10), annSees: false).Check().Strays);
+        Assert.Equal(
+            1,
+            Scene.Clean((ann, scene) => scene.Deliver(ann, 3, 4, 5, 6, 7, 9, 10), annSees: false).Check().Strays
+        );
 
     [Fact]
     public void A_row_that_the_store_does_not_have_is_a_loss_when_delivered() =>
-        Assert.Equal(1, Scene.Clean((ann, _) => ann.DeliverItem(Room, RowKind.Message, 11, "bob", "ghost")).Check().Lost);
+        Assert.Equal(
+            1,
+            Scene.Clean((ann, _) => ann.DeliverItem(Room, RowKind.Message, 11, "bob", "ghost")).Check().Lost
+        );
 
     [Theory]
     [InlineData(9, 0, true, 0, true)] // On their way when the connection broke, as many as there may be.
     [InlineData(1, 3_000, true, 1, true)]
     [InlineData(3, 3_000, true, 3, false)] // Of 2,017 deliveries 0.1 % may be excused that should have got through.
     [InlineData(3, 0, false, 3, false)] // Nobody knows when it broke.
-    public void After_a_leave_over_a_broken_connection_the_tail_is_excused_but_for_a_share_of_stale_rows(int cut, int ageMs, bool timed, int stale, bool clean)
+    public void After_a_leave_over_a_broken_connection_the_tail_is_excused_but_for_a_share_of_stale_rows(
+        int cut,
+        int ageMs,
+        bool timed,
+        int stale,
+        bool clean
+    )
     {
         var check = Tail(cut, rejoins: false, ageMs, timed).Check();
 
@@ -326,12 +389,14 @@ public class HistoryCheckerTests
             scene.Store(RowKind.Message, "bob", "to cid", atMs: BrokeAtMs - ageMs);
             bob.Acknowledge(bob.Send(Room, "to cid"), i);
             scene.Deliver(bob, i);
-            if (i < 3 + Said - cut) scene.Deliver(cid, i);
+            if (i < 3 + Said - cut)
+                scene.Deliver(cid, i);
         }
         scene.Store(RowKind.Left, "cid");
         cid.Leave(Room, 3 + Said, tailKnown: false, timed ? BrokeAtMs : 0);
         scene.Deliver(bob, 3 + Said);
-        if (!rejoins) return scene;
+        if (!rejoins)
+            return scene;
         scene.Store(RowKind.Joined, "cid");
         cid.Join(Room, 4 + Said);
         scene.Store(RowKind.Message, "bob", "again");
@@ -350,8 +415,10 @@ public class HistoryCheckerTests
         var observed = new ObservedRows(clock);
         var (ann, bob) = (new ClientHistory("ann", observed), new ClientHistory("bob", observed));
         var place = ann.Send(Room, "hi");
-        if (answered) ann.Acknowledge(place, 3);
-        else ann.DeliverItem(Room, RowKind.Message, 3, "ann", "hi");
+        if (answered)
+            ann.Acknowledge(place, 3);
+        else
+            ann.DeliverItem(Room, RowKind.Message, 3, "ann", "hi");
         clock.Advance(TimeSpan.FromSeconds(7));
         bob.DeliverItem(Room, RowKind.Message, 3, "ann", "hi");
 
@@ -367,9 +434,12 @@ public class HistoryCheckerTests
             var (ranges, numbers) = (new SeqRanges(), new HashSet<long>());
             for (var step = 0; step < 30; step++)
             {
-                long from = random.Next(1, 60), to = from + random.Next(0, 8), known = 0;
+                long from = random.Next(1, 60),
+                    to = from + random.Next(0, 8),
+                    known = 0;
                 for (var seq = from; seq <= to; seq++)
-                    if (!numbers.Add(seq)) known++;
+                    if (!numbers.Add(seq))
+                        known++;
                 Assert.Equal(known, ranges.Add(from, to));
                 Assert.Equal(numbers.Count(n => n is >= 20 and <= 40), ranges.CountIn(20, 40));
                 Assert.Equal(numbers.Max(), ranges.Max);

@@ -9,8 +9,8 @@ public sealed class JournalReaderTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();
 
-    public JournalReaderTests() => Execute(
-        "CREATE TABLE ac_journal(persistence_id TEXT, sequence_number INTEGER, manifest TEXT, message BLOB)");
+    public JournalReaderTests() =>
+        Execute("CREATE TABLE ac_journal(persistence_id TEXT, sequence_number INTEGER, manifest TEXT, message BLOB)");
 
     [Fact]
     public void Rows_of_rooms_are_read_with_their_hashes_and_others_are_left_alone()
@@ -43,19 +43,30 @@ public sealed class JournalReaderTests : IDisposable
     {
         Row("room/a", 1, "room.renamed.v1", "ann", null, 1);
 
-        Assert.Contains("room.renamed.v1", Assert.Throws<InvalidDataException>(() => JournalReader.Read(_file)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "room.renamed.v1",
+            Assert.Throws<InvalidDataException>(() => JournalReader.Read(_file)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     public void Dispose() => File.Delete(_file);
 
-    private void Row(string entity, long seq, string manifest, string user, string? text, byte command) => Execute(
-        "INSERT INTO ac_journal VALUES ($entity, $seq, $manifest, $message)", ("$entity", entity), ("$seq", seq), ("$manifest", manifest), ("$message", Message(user, text, command)));
+    private void Row(string entity, long seq, string manifest, string user, string? text, byte command) =>
+        Execute(
+            "INSERT INTO ac_journal VALUES ($entity, $seq, $manifest, $message)",
+            ("$entity", entity),
+            ("$seq", seq),
+            ("$manifest", manifest),
+            ("$message", Message(user, text, command))
+        );
 
     // RoomEvent by hand, so that the bytes on disk are pinned: 1 user, 2 text, 3 time, 4 and 5 client, 6 number of his command.
     private static byte[] Message(string user, string? text, byte command)
     {
         List<byte> bytes = [0x0A, (byte)Encoding.UTF8.GetByteCount(user), .. Encoding.UTF8.GetBytes(user)];
-        if (text is not null) bytes.AddRange([0x12, (byte)Encoding.UTF8.GetByteCount(text), .. Encoding.UTF8.GetBytes(text)]);
+        if (text is not null)
+            bytes.AddRange([0x12, (byte)Encoding.UTF8.GetByteCount(text), .. Encoding.UTF8.GetBytes(text)]);
         bytes.AddRange([0x18, 0x80, 0x8B, 0xCD, 0x97, 0xE1, 0x2F]); // 1640995440000
         bytes.AddRange([0x21, 7, 0, 0, 0, 0, 0, 0, 0, 0x29, 9, 0, 0, 0, 0, 0, 0, 0, 0x30, command]);
         return [.. bytes];
@@ -67,7 +78,8 @@ public sealed class JournalReaderTests : IDisposable
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = sql;
-        foreach (var (name, value) in parameters) command.Parameters.AddWithValue(name, value);
+        foreach (var (name, value) in parameters)
+            command.Parameters.AddWithValue(name, value);
         command.ExecuteNonQuery();
     }
 }

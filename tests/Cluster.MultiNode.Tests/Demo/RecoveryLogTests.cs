@@ -15,7 +15,13 @@ public class RecoveryLogTests
     [InlineData(3_000, 3_100, true, 100, 1)]
     [InlineData(-500, -100, false, 0, 0)]
     [InlineData(10_001, 19_000, false, 0, 0)] // Sent more than 10 s after the fault.
-    public void A_command_counts_from_the_later_of_sending_and_fault(int sent, int answered, bool moved, double max, int felt)
+    public void A_command_counts_from_the_later_of_sending_and_fault(
+        int sent,
+        int answered,
+        bool moved,
+        double max,
+        int felt
+    )
     {
         var log = new RecoveryLog();
         log.Fault(s_fault);
@@ -45,7 +51,10 @@ public class RecoveryLogTests
     {
         double[] hundred = [.. Enumerable.Range(1, 100)];
 
-        Assert.Equal((50, 99, 100), (RecoveryLog.Quantile(hundred, .5), RecoveryLog.Quantile(hundred, .99), RecoveryLog.Quantile(hundred, 1)));
+        Assert.Equal(
+            (50, 99, 100),
+            (RecoveryLog.Quantile(hundred, .5), RecoveryLog.Quantile(hundred, .99), RecoveryLog.Quantile(hundred, 1))
+        );
         Assert.Equal(0, RecoveryLog.Quantile([], .5));
     }
 

@@ -35,7 +35,8 @@ internal sealed class Scene
         a.Leave(Room, 6, tailKnown: true);
         a.Join(Room, 8);
         a.Acknowledge(a.Send(Room, "yes"), 10);
-        if (annSees) scene.Deliver(a, 3, 4, 5, 6, 9, 10);
+        if (annSees)
+            scene.Deliver(a, 3, 4, 5, 6, 9, 10);
         ann?.Invoke(a, scene);
 
         var b = scene.Client("bob");

@@ -57,7 +57,8 @@ internal sealed class Attendees : IAsyncDisposable
         var rows = new Dictionary<long, (string User, string Text)>();
         using (var command = store.CreateCommand())
         {
-            command.CommandText = $"SELECT sequence_number, manifest, message FROM ac_journal WHERE persistence_id = 'conference/{Name}'";
+            command.CommandText =
+                $"SELECT sequence_number, manifest, message FROM ac_journal WHERE persistence_id = 'conference/{Name}'";
             using var row = command.ExecuteReader();
             while (row.Read())
             {
@@ -65,11 +66,22 @@ internal sealed class Attendees : IAsyncDisposable
                 rows.Add(row.GetInt64(0), (stored.User, (stored as SaidEvent)?.Text ?? ""));
             }
         }
-        if (_acknowledged == 0) _findings.Enqueue("nothing was acknowledged");
+        if (_acknowledged == 0)
+            _findings.Enqueue("nothing was acknowledged");
         return _findings
-            .Concat(_told.Where(t => rows.GetValueOrDefault(t.Seq) != (t.User, t.Text)).Select(t => $"{t} was told, and the store has {rows.GetValueOrDefault(t.Seq)} there"))
-            .Concat(rows.Values.Where(r => r.Text.Length > 0).CountBy(r => r.Text).Where(c => c.Value > 1).Select(c => $"'{c.Key}' is stored {c.Value} times"))
-            .Take(5).Select(finding => $"In the conference, {finding}.");
+            .Concat(
+                _told
+                    .Where(t => rows.GetValueOrDefault(t.Seq) != (t.User, t.Text))
+                    .Select(t => $"{t} was told, and the store has {rows.GetValueOrDefault(t.Seq)} there")
+            )
+            .Concat(
+                rows.Values.Where(r => r.Text.Length > 0)
+                    .CountBy(r => r.Text)
+                    .Where(c => c.Value > 1)
+                    .Select(c => $"'{c.Key}' is stored {c.Value} times")
+            )
+            .Take(5)
+            .Select(finding => $"In the conference, {finding}.");
     }
 
     private async Task AttendAsync(string user, ClusterClient connected, ConcurrentQueue<string> errors)
@@ -81,8 +93,10 @@ internal sealed class Attendees : IAsyncDisposable
         {
             foreach (var item in batch.Items)
             {
-                if (item.From <= last || (item.From > last + 1 && !wasOut)) _findings.Enqueue($"{user} was shown {item.From} after {last}");
-                if (item.Kind == RoomItemKind.Message) _told.Enqueue((item.Seq, item.User, item.Text));
+                if (item.From <= last || (item.From > last + 1 && !wasOut))
+                    _findings.Enqueue($"{user} was shown {item.From} after {last}");
+                if (item.Kind == RoomItemKind.Message)
+                    _told.Enqueue((item.Seq, item.User, item.Text));
                 (last, wasOut) = (item.Seq, false);
             }
         };
@@ -93,8 +107,13 @@ internal sealed class Attendees : IAsyncDisposable
                 var text = i % 2 == 0 ? $"{user} says {i}" : "";
                 try
                 {
-                    var seq = await (text.Length > 0 ? conference.SayAsync(text, _over.Token) : conference.DoAsync(i % 4 == 1 ? "hand" : "unhand", cancel: _over.Token));
-                    if (seq > 0) _told.Enqueue((seq, user, text));
+                    var seq = await (
+                        text.Length > 0
+                            ? conference.SayAsync(text, _over.Token)
+                            : conference.DoAsync(i % 4 == 1 ? "hand" : "unhand", cancel: _over.Token)
+                    );
+                    if (seq > 0)
+                        _told.Enqueue((seq, user, text));
                     Interlocked.Increment(ref _acknowledged);
                 }
                 catch (CommandRefusedException away) when (away.Code == ErrorCodes.NotInRoom)
@@ -103,11 +122,14 @@ internal sealed class Attendees : IAsyncDisposable
                 }
                 catch (ClusterClientException unknown) when (unknown is not CommandRefusedException)
                 {
-                    if (errors.Count < 1_000) errors.Enqueue($"{user}: {unknown.Message}"); // It may be in the store, or not.
+                    if (errors.Count < 1_000)
+                        errors.Enqueue($"{user}: {unknown.Message}"); // It may be in the store, or not.
                 }
             }
-            if (wasOut) await conference.JoinAsync(cancel: _over.Token);
-            for (var bye = await conference.SayAsync($"{user} says bye", _over.Token); Volatile.Read(ref last) < bye;) await Task.Delay(10, _over.Token);
+            if (wasOut)
+                await conference.JoinAsync(cancel: _over.Token);
+            for (var bye = await conference.SayAsync($"{user} says bye", _over.Token); Volatile.Read(ref last) < bye; )
+                await Task.Delay(10, _over.Token);
         }
         catch (Exception cause) when (cause is ClusterClientException or OperationCanceledException)
         {

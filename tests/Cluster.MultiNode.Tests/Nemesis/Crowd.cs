@@ -25,16 +25,28 @@ internal sealed class Crowd : IAsyncDisposable
     public ConcurrentQueue<string> Errors { get; } = [];
 
     /// <summary>All users are in their rooms and talk. Their first node is another for each.</summary>
-    public static async Task<Crowd> GatherAsync(IReadOnlyList<Uri> hosts, int users, TimeSpan pause, bool isImpatient = true)
+    public static async Task<Crowd> GatherAsync(
+        IReadOnlyList<Uri> hosts,
+        int users,
+        TimeSpan pause,
+        bool isImpatient = true
+    )
     {
         var crowd = new Crowd();
         for (var i = 0; i < users; i++)
         {
-            var user = new User(i, [.. hosts.Select((_, n) => hosts[(i + n) % hosts.Count])], crowd, isImpatient ? SilenceLimit : null);
+            var user = new User(
+                i,
+                [.. hosts.Select((_, n) => hosts[(i + n) % hosts.Count])],
+                crowd,
+                isImpatient ? SilenceLimit : null
+            );
             crowd._users.Add(user);
             await user.JoinAsync();
         }
-        crowd._talking = Task.WhenAll(crowd._users.Select(u => Task.Run(() => u.TalkAsync(pause, crowd._enough.Token))));
+        crowd._talking = Task.WhenAll(
+            crowd._users.Select(u => Task.Run(() => u.TalkAsync(pause, crowd._enough.Token)))
+        );
         return crowd;
     }
 
@@ -46,8 +58,10 @@ internal sealed class Crowd : IAsyncDisposable
     {
         while (true)
         {
-            if (_users.All(u => u.IsServed(since))) return TimeProvider.System.GetElapsedTime(since);
-            if (TimeProvider.System.GetElapsedTime(since) > limit) return null;
+            if (_users.All(u => u.IsServed(since)))
+                return TimeProvider.System.GetElapsedTime(since);
+            if (TimeProvider.System.GetElapsedTime(since) > limit)
+                return null;
             await Task.Delay(10);
         }
     }
@@ -55,7 +69,8 @@ internal sealed class Crowd : IAsyncDisposable
     public void ForgetWaits() => _users.ForEach(u => u.LongestWait = TimeSpan.Zero);
 
     /// <summary>Who waits, for what and where.</summary>
-    public string Describe(long since) => string.Join("; ", _users.Where(u => !u.IsServed(since)).Select(u => u.Describe()));
+    public string Describe(long since) =>
+        string.Join("; ", _users.Where(u => !u.IsServed(since)).Select(u => u.Describe()));
 
     /// <summary>No new message; waits for the answers of those under way.</summary>
     /// <returns>Whether all came in time.</returns>
@@ -71,7 +86,8 @@ internal sealed class Crowd : IAsyncDisposable
         var started = TimeProvider.System.GetTimestamp();
         while (!_users.All(u => u.History.ReachedHeads(heads)))
         {
-            if (TimeProvider.System.GetElapsedTime(started) > limit) return false;
+            if (TimeProvider.System.GetElapsedTime(started) > limit)
+                return false;
             await Task.Delay(50);
         }
         return true;
@@ -111,7 +127,8 @@ internal sealed class Crowd : IAsyncDisposable
         {
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
             await _client.ConnectAsync(limit.Token);
-            foreach (var room in _rooms) History.Join(room, await _client.JoinAsync(room, limit.Token));
+            foreach (var room in _rooms)
+                History.Join(room, await _client.JoinAsync(room, limit.Token));
         }
 
         public async Task TalkAsync(TimeSpan pause, CancellationToken enough)
@@ -121,18 +138,26 @@ internal sealed class Crowd : IAsyncDisposable
             {
                 await _pipeline.WaitAsync(CancellationToken.None);
                 underWay.RemoveAll(static t => t.IsCompleted);
-                underWay.Add(SayAsync(_rooms[i % _rooms.Length], string.Create(CultureInfo.InvariantCulture, $"{History.User} says {i}")));
+                underWay.Add(
+                    SayAsync(
+                        _rooms[i % _rooms.Length],
+                        string.Create(CultureInfo.InvariantCulture, $"{History.User} says {i}")
+                    )
+                );
                 await Task.Delay(pause, CancellationToken.None);
             }
             await Task.WhenAll(underWay);
         }
 
         /// <summary>Whether each room has answered to what it said after a moment, and it waits for nothing that is older.</summary>
-        public bool IsServed(long since) => _rooms.All(room => _answered.GetValueOrDefault(room) > since) && _pending.Values.All(sent => sent > since);
+        public bool IsServed(long since) =>
+            _rooms.All(room => _answered.GetValueOrDefault(room) > since) && _pending.Values.All(sent => sent > since);
 
-        public string Describe() => string.Create(
-            CultureInfo.InvariantCulture,
-            $"{History.User} at {_client.Node} waits for {_pending.Count}, the oldest {(_pending.IsEmpty ? 0 : TimeProvider.System.GetElapsedTime(_pending.Values.Min()).TotalSeconds):0.0} s; last answer {(TimeProvider.System.GetElapsedTime(_answeredAt).TotalSeconds):0.0} s ago");
+        public string Describe() =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{History.User} at {_client.Node} waits for {_pending.Count}, the oldest {(_pending.IsEmpty ? 0 : TimeProvider.System.GetElapsedTime(_pending.Values.Min()).TotalSeconds):0.0} s; last answer {(TimeProvider.System.GetElapsedTime(_answeredAt).TotalSeconds):0.0} s ago"
+            );
 
         public ValueTask DisposeAsync() => _client.DisposeAsync();
 
@@ -147,12 +172,14 @@ internal sealed class Crowd : IAsyncDisposable
                 var now = TimeProvider.System.GetTimestamp();
                 Volatile.Write(ref _answeredAt, now);
                 _answered[room] = sent;
-                if (TimeProvider.System.GetElapsedTime(sent, now) is var wait && wait > LongestWait) LongestWait = wait;
+                if (TimeProvider.System.GetElapsedTime(sent, now) is var wait && wait > LongestWait)
+                    LongestWait = wait;
             }
             catch (Exception cause)
             {
                 // Without an answer it stays unknown in the history: allowed in the store, or not.
-                if (_crowd.Errors.Count < 1_000) _crowd.Errors.Enqueue($"{History.User} in {room}: {cause.Message}");
+                if (_crowd.Errors.Count < 1_000)
+                    _crowd.Errors.Enqueue($"{History.User} in {room}: {cause.Message}");
             }
             finally
             {

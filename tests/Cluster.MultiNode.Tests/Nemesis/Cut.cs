@@ -25,4 +25,10 @@ internal enum Way
 /// <param name="Reset">Refused with a reset instead of dropped in silence.</param>
 /// <param name="Share">Share of the packets, 0 to 1.</param>
 /// <param name="Peers">The nodes whose links are meant; null: all.</param>
-internal sealed record Cut(Traffic Of, Way Way = Way.Both, bool Reset = false, double Share = 1, IReadOnlyList<int>? Peers = null);
+internal sealed record Cut(
+    Traffic Of,
+    Way Way = Way.Both,
+    bool Reset = false,
+    double Share = 1,
+    IReadOnlyList<int>? Peers = null
+);

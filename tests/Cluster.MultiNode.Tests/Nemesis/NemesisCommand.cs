@@ -12,15 +12,19 @@ internal static class NemesisCommand
         try
         {
             var options = NemesisOptions.Parse(arguments);
-            if (options.Inside is not { } folder) return await Sandbox.RunAsync(options, arguments);
+            if (options.Inside is not { } folder)
+                return await Sandbox.RunAsync(options, arguments);
             EndWithInput();
             var network = await NemesisNetwork.BuildAsync(options.Nodes);
-            var report = options.Scenario == MirrorRun.Scenario
-                ? await MirrorRun.RunAsync(options, folder, network)
-                : await NemesisRun.RunAsync(options, folder, network);
+            var report =
+                options.Scenario == MirrorRun.Scenario
+                    ? await MirrorRun.RunAsync(options, folder, network)
+                    : await NemesisRun.RunAsync(options, folder, network);
             await NemesisJson.SaveAsync(folder, report);
-            foreach (var finding in report.Findings) await Console.Error.WriteLineAsync($"nemesis: {finding}");
-            if (report.Auctions is not null) Console.WriteLine(report.Auctions);
+            foreach (var finding in report.Findings)
+                await Console.Error.WriteLineAsync($"nemesis: {finding}");
+            if (report.Auctions is not null)
+                Console.WriteLine(report.Auctions);
             Console.WriteLine(options.Json ? NemesisJson.OneLine(report) : Summary(report));
             return report.IsClean ? 0 : 1;
         }
@@ -37,11 +41,15 @@ internal static class NemesisCommand
         + $"{report.FeedEvents} events in the feed, {report.Violations} violations.";
 
     // A parent that was killed can say nothing; its end of the pipe closes all the same.
-    private static void EndWithInput() => new Thread(() =>
-    {
-        using var input = Console.OpenStandardInput();
-        while (input.Read(new byte[1]) > 0) { }
-        Environment.Exit(2);
-    })
-    { IsBackground = true, Name = "parent" }.Start();
+    private static void EndWithInput() =>
+        new Thread(() =>
+        {
+            using var input = Console.OpenStandardInput();
+            while (input.Read(new byte[1]) > 0) { }
+            Environment.Exit(2);
+        })
+        {
+            IsBackground = true,
+            Name = "parent",
+        }.Start();
 }

@@ -7,7 +7,8 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>What a run of the nemesis was asked for.</summary>
 internal sealed record NemesisOptions
 {
-    public const string Usage = "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..30] [--seed S] [--users 2..64] [--pause MS] "
+    public const string Usage =
+        "usage: ./test.sh --nemesis TIME (90s, 20m, 1h; at most 24h) [--nodes 2..30] [--seed S] [--users 2..64] [--pause MS] "
         + "[--only KIND[,KIND]] [--scenario NAME [--runs R]] [--before SERVER.dll] [--existing-cluster akka|store] [--set KEY=VALUE] [--keep] [--json]";
 
     /// <summary>How long faults are injected, 10 s to 24 h; starting, healing and checking come on top.</summary>
@@ -75,17 +76,28 @@ internal sealed record NemesisOptions
                 "--pause" => options with { Pause = TimeSpan.FromMilliseconds(Number(1, 5_000)) },
                 "--runs" => options with { Runs = Number(1, 1_000) },
                 "--set" => options with { Settings = [.. options.Settings, $"--{Next()}"] },
-                "--before" => options with { Before = File.Exists(Next()) ? Path.GetFullPath(arguments[i]) : throw new FormatException($"--before: there is no file '{arguments[i]}'.") },
+                "--before" => options with
+                {
+                    Before = File.Exists(Next())
+                        ? Path.GetFullPath(arguments[i])
+                        : throw new FormatException($"--before: there is no file '{arguments[i]}'."),
+                },
                 "--scenario" => Next() switch
                 {
                     AuctionHouse.Scenario => options with { HasAuctions = true },
-                    var name when name == MirrorRun.Scenario || Scenarios.All.ContainsKey(name) => options with { Scenario = name },
+                    var name when name == MirrorRun.Scenario || Scenarios.All.ContainsKey(name) => options with
+                    {
+                        Scenario = name,
+                    },
                     var name => throw new FormatException(
-                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {MirrorRun.Scenario}."),
+                        $"--scenario is '{name}'; give one of {string.Join(", ", Scenarios.All.Keys)}, {AuctionHouse.Scenario}, {MirrorRun.Scenario}."
+                    ),
                 },
                 "--existing-cluster" => options with
                 {
-                    ExistingCluster = Next() is "akka" or "store" ? arguments[i] : throw new FormatException("--existing-cluster takes akka or store."),
+                    ExistingCluster = Next() is "akka" or "store"
+                        ? arguments[i]
+                        : throw new FormatException("--existing-cluster takes akka or store."),
 
                     // Kills and partitions. Nothing in a stock cluster replaces a member that has lost only the database.
                     Only = options.Only.Count > 0 ? options.Only : ["kill", "isolate", "links-drop"],
@@ -95,17 +107,28 @@ internal sealed record NemesisOptions
                 var unknown => throw new FormatException($"'{unknown}' is no argument of the nemesis. {Usage}"),
             };
 
-            string Next() => ++i < arguments.Count ? arguments[i] : throw new FormatException($"{arguments[i - 1]} needs a value. {Usage}");
+            string Next() =>
+                ++i < arguments.Count
+                    ? arguments[i]
+                    : throw new FormatException($"{arguments[i - 1]} needs a value. {Usage}");
 
-            int Number(int least, int most) => int.TryParse(Next(), NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value >= least && value <= most
-                ? value
-                : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
+            int Number(int least, int most) =>
+                int.TryParse(Next(), NumberStyles.None, CultureInfo.InvariantCulture, out var value)
+                && value >= least
+                && value <= most
+                    ? value
+                    : throw new FormatException($"{arguments[i - 1]} is '{arguments[i]}'; give {least} to {most}.");
         }
-        if (options is { Scenario: Switchover.Name, ExistingCluster: not null }) throw new FormatException("The scenario switchover needs the sample server.");
+        if (options is { Scenario: Switchover.Name, ExistingCluster: not null })
+            throw new FormatException("The scenario switchover needs the sample server.");
         if (options is { Scenario: MirrorRun.Scenario } and not { Nodes: 3, ExistingCluster: null, Settings: [] })
-            throw new FormatException("The scenario mirror runs the generated files, so it takes no --nodes, --set or --existing-cluster.");
+            throw new FormatException(
+                "The scenario mirror runs the generated files, so it takes no --nodes, --set or --existing-cluster."
+            );
         if (options is { HasAuctions: true } and not { Before: null, ExistingCluster: null })
-            throw new FormatException("The scenario auctions has its own server, so it takes neither --before nor --existing-cluster.");
+            throw new FormatException(
+                "The scenario auctions has its own server, so it takes neither --before nor --existing-cluster."
+            );
         return options is { Before: not null, Scenario: not null } and not { Scenario: "rolling", Runs: 1 }
             ? throw new FormatException("--before goes with mixed faults, or with one run of the scenario rolling.")
             : options;
@@ -113,8 +136,20 @@ internal sealed record NemesisOptions
 
     private static TimeSpan TimeOf(string text)
     {
-        var unit = text[^1] switch { 's' => 1, 'm' => 60, 'h' => 3_600, _ => 0 };
-        return int.TryParse(text.AsSpan(0, text.Length - 1), NumberStyles.None, CultureInfo.InvariantCulture, out var count) && (long)count * unit is >= 10 and <= 86_400
+        var unit = text[^1] switch
+        {
+            's' => 1,
+            'm' => 60,
+            'h' => 3_600,
+            _ => 0,
+        };
+        return
+            int.TryParse(
+                text.AsSpan(0, text.Length - 1),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var count
+            ) && (long)count * unit is >= 10 and <= 86_400
             ? TimeSpan.FromSeconds((long)count * unit)
             : throw new FormatException($"The time is '{text}'; give 10s to 24h.");
     }

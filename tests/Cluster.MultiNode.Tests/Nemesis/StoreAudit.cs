@@ -5,8 +5,7 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 /// <summary>What the store itself saw: its own triggers write down each change of a life, and each event that was touched after it had been written.</summary>
 internal static class StoreAudit
 {
-    private const string Watch =
-        """
+    private const string Watch = """
         CREATE TABLE audit_life(nr BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, life BIGINT, before TEXT, after TEXT, strangers BIGINT);
         CREATE TABLE audit_event(persistence_id TEXT, sequence_number BIGINT, what TEXT);
         CREATE TABLE audit_controller(name TEXT, before BIGINT, after BIGINT);
@@ -33,11 +32,16 @@ internal static class StoreAudit
     [
         ("nothing was watched", "SELECT CASE WHEN EXISTS(SELECT FROM audit_life) THEN 0 ELSE 1 END::bigint"),
         ("a life that was out came back", "SELECT count(*) FROM audit_life WHERE before = 'Out' AND after <> 'Out'"),
-        ("a life came in while there were members of another cluster", "SELECT count(*) FROM audit_life WHERE strangers > 0"),
+        (
+            "a life came in while there were members of another cluster",
+            "SELECT count(*) FROM audit_life WHERE strangers > 0"
+        ),
         ("a controller changed hands without a higher term", "SELECT count(*) FROM audit_controller"),
         ("an event was changed or removed after it had been written", "SELECT count(*) FROM audit_event"),
-        ("an entity's events have a gap",
-            "SELECT count(*) FROM (SELECT sequence_number, coalesce(lag(sequence_number) OVER (PARTITION BY persistence_id ORDER BY sequence_number), 0) AS before FROM ac_journal) j WHERE sequence_number <> before + 1"),
+        (
+            "an entity's events have a gap",
+            "SELECT count(*) FROM (SELECT sequence_number, coalesce(lag(sequence_number) OVER (PARTITION BY persistence_id ORDER BY sequence_number), 0) AS before FROM ac_journal) j WHERE sequence_number <> before + 1"
+        ),
     ];
 
     /// <summary>Begins to watch. To be called once the tables are there, and before anything can go wrong.</summary>
@@ -54,7 +58,8 @@ internal static class StoreAudit
         foreach (var (invariant, sql) in Checks)
         {
             await using var command = new NpgsqlCommand(sql, store);
-            if ((long)(await command.ExecuteScalarAsync())! is > 0 and var rows) broken.Add($"In the store, {invariant}: {rows} times.");
+            if ((long)(await command.ExecuteScalarAsync())! is > 0 and var rows)
+                broken.Add($"In the store, {invariant}: {rows} times.");
         }
         return broken;
     }

@@ -23,8 +23,12 @@ internal static class StoreFaults
         await node.StartAsync();
         return async () =>
         {
-            await Await.UntilAsync("the node on the copy has decided", Limit + TimeSpan.FromSeconds(30), async () =>
-                node.Process.HasExited || await node.IsReadyAsync(), node.DescribeAsync);
+            await Await.UntilAsync(
+                "the node on the copy has decided",
+                Limit + TimeSpan.FromSeconds(30),
+                async () => node.Process.HasExited || await node.IsReadyAsync(),
+                node.DescribeAsync
+            );
             var (isRefused, members) = (node.Process is { HasExited: true, ExitCode: 78 }, await node.MembersUpAsync());
             await node.KillAsync();
             await drop();
@@ -39,13 +43,15 @@ internal static class StoreFaults
         await arena.StopAsync(node);
         var isMigrated = arena.Nodes.Any(one => one.Release != arena.Before);
         var end = await arena.Store.HoldAsync("ANALYZE");
-        if (arena.Nodes[node].Release == arena.Before) arena.Nodes[node].Release = SampleNode.Assembly;
+        if (arena.Nodes[node].Release == arena.Before)
+            arena.Nodes[node].Release = SampleNode.Assembly;
         await arena.StartAsync(node);
         return async () =>
         {
             try
             {
-                if (isMigrated) await arena.Nodes[node].ReadyAsync(Limit);
+                if (isMigrated)
+                    await arena.Nodes[node].ReadyAsync(Limit);
             }
             finally
             {

@@ -13,8 +13,7 @@ internal sealed class Switchover(PostgresHost database, TimeSpan limit)
 
     private const int Segments = 8;
 
-    private const string SlowCommits =
-        """
+    private const string SlowCommits = """
         CREATE FUNCTION slow_commit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
           PERFORM pg_sleep(0.5) WHERE EXISTS (SELECT FROM written WHERE persistence_id = 'room/of-user0');
           RETURN NULL;
@@ -52,20 +51,28 @@ internal sealed class Switchover(PostgresHost database, TimeSpan limit)
     /// <summary>Skips enough positions for a new segment. It checks at once, since the indexer would later rebuild a segment with a hole.</summary>
     private async Task IndexAllAsync()
     {
-        var head = (long)(await database.AskAsync(
-            $"SELECT max(nextval(pg_get_serial_sequence('ac_journal', 'ordering'))) FROM generate_series(1, {new IndexSizes().Small})"))!;
+        var head = (long)
+            (
+                await database.AskAsync(
+                    $"SELECT max(nextval(pg_get_serial_sequence('ac_journal', 'ordering'))) FROM generate_series(1, {new IndexSizes().Small})"
+                )
+            )!;
         var store = new StoreAddress(true, database.AdminConnectionString, "actorcluster");
         using var connections = store.Postgres;
         var reader = new StoreReader(store);
         List<Segment> segments = [];
         await Await.UntilAsync(
-            $"the index reaches position {head}", limit,
+            $"the index reaches position {head}",
+            limit,
             async () => (segments = await new IndexTables(store).LiveAsync(reader)).LastOrDefault()?.Last >= head,
-            () => Task.FromResult($"it reaches {segments.LastOrDefault()?.Last}"));
+            () => Task.FromResult($"it reaches {segments.LastOrDefault()?.Last}")
+        );
         foreach (var segment in segments)
         {
             if (await new MessageRows(store, reader).CountAsync(segment) is var stored && stored != segment.Messages)
-                throw new InvalidOperationException($"The index has {segment.Messages} of {stored} messages from position {segment.After} to {segment.Last}.");
+                throw new InvalidOperationException(
+                    $"The index has {segment.Messages} of {stored} messages from position {segment.After} to {segment.Last}."
+                );
         }
     }
 }

@@ -7,7 +7,9 @@ namespace ActorCluster.MultiNode.Tests.Nemesis;
 internal sealed class WallClocks(string folder)
 {
     /// <summary>Seconds by which this process is ahead itself, under <c>./test.sh --days-ahead</c>.</summary>
-    private readonly long _own = Environment.GetEnvironmentVariable("WALL_CLOCK") is { } file ? BitConverter.ToInt64(File.ReadAllBytes(file)) : 0;
+    private readonly long _own = Environment.GetEnvironmentVariable("WALL_CLOCK") is { } file
+        ? BitConverter.ToInt64(File.ReadAllBytes(file))
+        : 0;
 
     private string Library => Path.Combine(folder, "wallclock.so");
 
@@ -16,11 +18,17 @@ internal sealed class WallClocks(string folder)
     {
         var probe = string.Join(' ', Within("probe"));
         Set("probe", TimeSpan.FromHours(1));
-        var (code, said) = await Shell.TryAsync($"""
-            "$(command -v cc || echo tcc)" -shared -fPIC -nostdlib -w -o {Library} '{Path.Combine(AppContext.BaseDirectory, "wallclock.c")}'
+        var (code, said) = await Shell.TryAsync(
+            $"""
+            "$(command -v cc || echo tcc)" -shared -fPIC -nostdlib -w -o {Library} '{Path.Combine(
+                AppContext.BaseDirectory,
+                "wallclock.c"
+            )}'
             test $(($({probe} date +%s) - $(date +%s))) -ge 3590
-            """);
-        if (code != 0) throw new CouldNotRunException($"Nodes cannot be given clocks of their own ({said}). Install tcc.");
+            """
+        );
+        if (code != 0)
+            throw new CouldNotRunException($"Nodes cannot be given clocks of their own ({said}). Install tcc.");
     }
 
     /// <summary>What a node's command is put behind; its clock is right at first.</summary>

@@ -13,12 +13,18 @@ internal static class Await
     /// <param name="holds">The condition.</param>
     /// <param name="found">What is there instead.</param>
     /// <returns>How long it took.</returns>
-    public static async Task<TimeSpan> UntilAsync(string expected, TimeSpan limit, Func<Task<bool>> holds, Func<Task<string>> found)
+    public static async Task<TimeSpan> UntilAsync(
+        string expected,
+        TimeSpan limit,
+        Func<Task<bool>> holds,
+        Func<Task<string>> found
+    )
     {
         var started = Stopwatch.GetTimestamp();
         while (!await holds())
         {
-            if (Stopwatch.GetElapsedTime(started) > limit) Assert.Fail($"Expected within {limit.TotalSeconds} s: {expected}. Found: {await found()}");
+            if (Stopwatch.GetElapsedTime(started) > limit)
+                Assert.Fail($"Expected within {limit.TotalSeconds} s: {expected}. Found: {await found()}");
             await Task.Delay(Poll);
         }
         return Stopwatch.GetElapsedTime(started);

@@ -17,39 +17,88 @@ internal sealed class Balancer : IAsyncDisposable
     {
         var folder = Directory.CreateDirectory(cluster.Folder.At(program)).FullName;
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        using var certificate = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UtcNow.AddDays(-1),
+            DateTimeOffset.UtcNow.AddDays(1)
+        );
         File.WriteAllLines($"{folder}/site.pem", [certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem()]);
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, program == "nginx" ? "nginx.conf" : "haproxy.cfg"))
-            .Replace("/etc/actorcluster", folder).Replace(" :443", " 443").Replace(" 443", $" 127.0.0.1:{port}");
-        foreach (var (i, node) in cluster.Nodes.Index()) text = text.Replace($"camserver{i + 1}:8080", node.Clients.Authority);
-        var temporary = string.Concat("client_body proxy fastcgi uwsgi scgi".Split(' ').Select(kind => $"{kind}_temp_path {kind}; "));
-        File.WriteAllText($"{folder}/config", program == "nginx" ? $"daemon off; master_process off; pid pid; events {{}} http {{ access_log off; {temporary}\n{text} }}" : text);
+        var text = File.ReadAllText(
+                Path.Combine(AppContext.BaseDirectory, program == "nginx" ? "nginx.conf" : "haproxy.cfg")
+            )
+            .Replace("/etc/actorcluster", folder)
+            .Replace(" :443", " 443")
+            .Replace(" 443", $" 127.0.0.1:{port}");
+        foreach (var (i, node) in cluster.Nodes.Index())
+            text = text.Replace($"camserver{i + 1}:8080", node.Clients.Authority);
+        var temporary = string.Concat(
+            "client_body proxy fastcgi uwsgi scgi".Split(' ').Select(kind => $"{kind}_temp_path {kind}; ")
+        );
+        File.WriteAllText(
+            $"{folder}/config",
+            program == "nginx"
+                ? $"daemon off; master_process off; pid pid; events {{}} http {{ access_log off; {temporary}\n{text} }}"
+                : text
+        );
         (Url, _thumbprint, _log) = (new Uri($"https://127.0.0.1:{port}"), certificate.Thumbprint, $"{folder}/log");
-        string[] arguments = program == "nginx" ? ["-p", folder, "-e", "stderr", "-c", "config"] : ["-db", "-n", "100", "-f", $"{folder}/config"];
-        _process = NodeProcess.Start("sh", ["-c", "PATH=$PATH:/usr/sbin exec \"$@\"", "sh", program, .. arguments], _log);
+        string[] arguments =
+            program == "nginx"
+                ? ["-p", folder, "-e", "stderr", "-c", "config"]
+                : ["-db", "-n", "100", "-f", $"{folder}/config"];
+        _process = NodeProcess.Start(
+            "sh",
+            ["-c", "PATH=$PATH:/usr/sbin exec \"$@\"", "sh", program, .. arguments],
+            _log
+        );
     }
 
     public Uri Url { get; }
 
     public HttpClient Browser(CookieContainer cookies) =>
-        new(new HttpClientHandler { CookieContainer = cookies, UseProxy = false, ServerCertificateCustomValidationCallback = (_, shown, _, _) => shown?.Thumbprint == _thumbprint }) { BaseAddress = Url };
-
-    public ClusterClient Client(CookieContainer cookies) => new(new ClusterClientOptions
-    {
-        Hosts = [Url],
-        ConfigureSocket = socket =>
+        new(
+            new HttpClientHandler
+            {
+                CookieContainer = cookies,
+                UseProxy = false,
+                ServerCertificateCustomValidationCallback = (_, shown, _, _) => shown?.Thumbprint == _thumbprint,
+            }
+        )
         {
-            (socket.Cookies, socket.RemoteCertificateValidationCallback) = (cookies, (_, shown, _, _) => shown?.GetCertHashString() == _thumbprint);
-            socket.SetRequestHeader("Origin", Url.GetLeftPart(UriPartial.Authority));
-        },
-    });
+            BaseAddress = Url,
+        };
 
-    public Task ReadyAsync() => Await.UntilAsync("the balancer serves", TimeSpan.FromSeconds(20), async () =>
-    {
-        using var browser = Browser(new CookieContainer());
-        try { return (await browser.GetAsync("/account/me")).IsSuccessStatusCode; }
-        catch (HttpRequestException) { return false; }
-    }, () => File.ReadAllTextAsync(_log));
+    public ClusterClient Client(CookieContainer cookies) =>
+        new(
+            new ClusterClientOptions
+            {
+                Hosts = [Url],
+                ConfigureSocket = socket =>
+                {
+                    (socket.Cookies, socket.RemoteCertificateValidationCallback) = (cookies, (_, shown, _, _) =>
+                        shown?.GetCertHashString() == _thumbprint
+                    );
+                    socket.SetRequestHeader("Origin", Url.GetLeftPart(UriPartial.Authority));
+                },
+            }
+        );
+
+    public Task ReadyAsync() =>
+        Await.UntilAsync(
+            "the balancer serves",
+            TimeSpan.FromSeconds(20),
+            async () =>
+            {
+                using var browser = Browser(new CookieContainer());
+                try
+                {
+                    return (await browser.GetAsync("/account/me")).IsSuccessStatusCode;
+                }
+                catch (HttpRequestException)
+                {
+                    return false;
+                }
+            },
+            () => File.ReadAllTextAsync(_log)
+        );
 
     public ValueTask DisposeAsync() => _process.DisposeAsync();
 }

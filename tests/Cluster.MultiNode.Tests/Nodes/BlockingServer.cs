@@ -13,17 +13,21 @@ internal static class BlockingServer
     public const string Flag = "--Blocking";
 
     public static Task<int> RunAsync(string[] arguments) => ClusterHost.RunAsync(arguments, given =>
-    {
-        var builder = WebApplication.CreateSlimBuilder(given);
-        builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-        builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("collab", akka => akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithChatRooms().WithController<Waiter>());
-        var app = builder.Build();
-        app.MapClusterHealth();
-        app.MapClusterStatus();
-        app.MapGet("/block", () => Thread.Sleep(TimeSpan.FromSeconds(1)));
-        return app;
-    });
+        {
+            var builder = WebApplication.CreateSlimBuilder(given);
+            builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
+            builder.Services.AddClusterGateway();
+            builder.Services.AddAkka("collab", akka =>
+                akka.WithClusterNode(builder.Configuration.GetSection("Cluster"))
+                    .WithChatRooms()
+                    .WithController<Waiter>()
+            );
+            var app = builder.Build();
+            app.MapClusterHealth();
+            app.MapClusterStatus();
+            app.MapGet("/block", () => Thread.Sleep(TimeSpan.FromSeconds(1)));
+            return app;
+        });
 
     internal sealed class Waiter : IController
     {

@@ -16,21 +16,27 @@ internal static class HubServer
     public const string Flag = "--Hub";
 
     public static Task<int> RunAsync(string[] arguments) => ClusterHost.RunAsync(arguments, given =>
-    {
-        var builder = WebApplication.CreateSlimBuilder(["--hostBuilder:reloadConfigOnChange=false", .. given]);
-        builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-        builder.Services.AddClusterGateway();
-        builder.Services.AddSignalR(hubs => hubs.MaximumParallelInvocationsPerClient = 2).AddJsonProtocol(WithReflection).AddClusterBackplane();
-        builder.Services.AddAkka("collab", akka => akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithClusterBackplane());
-        var app = builder.Build();
-        app.MapHub<TalkHub>("/hub");
-        app.MapClusterHealth();
-        app.MapClusterStatus();
-        return app;
-    });
+        {
+            var builder = WebApplication.CreateSlimBuilder(["--hostBuilder:reloadConfigOnChange=false", .. given]);
+            builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
+            builder.Services.AddClusterGateway();
+            builder
+                .Services.AddSignalR(hubs => hubs.MaximumParallelInvocationsPerClient = 2)
+                .AddJsonProtocol(WithReflection)
+                .AddClusterBackplane();
+            builder.Services.AddAkka("collab", akka =>
+                akka.WithClusterNode(builder.Configuration.GetSection("Cluster")).WithClusterBackplane()
+            );
+            var app = builder.Build();
+            app.MapHub<TalkHub>("/hub");
+            app.MapClusterHealth();
+            app.MapClusterStatus();
+            return app;
+        });
 
     /// <summary>Applications have it by default; the projects of this repository do not.</summary>
-    public static void WithReflection(JsonHubProtocolOptions json) => json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
+    public static void WithReflection(JsonHubProtocolOptions json) =>
+        json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver();
 
     private sealed class TalkHub(IHubDirectory<TalkHub> directory) : Hub
     {

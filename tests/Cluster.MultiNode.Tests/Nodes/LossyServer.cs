@@ -19,10 +19,13 @@ internal static class LossyServer
         await using var server = NodeProcess.Start([SampleNode.Assembly, .. arguments], store + ".lossy.log");
         await told.Task;
         var code = await server.StopAsync(TimeSpan.FromSeconds(30));
-        using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = store, Pooling = false }.ConnectionString);
+        using var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder { DataSource = store, Pooling = false }.ConnectionString
+        );
         connection.Open();
         using var lose = connection.CreateCommand();
-        lose.CommandText = "DELETE FROM ac_journal WHERE ordering = (SELECT max(ordering) FROM ac_journal WHERE manifest = 'room.message.v1')";
+        lose.CommandText =
+            "DELETE FROM ac_journal WHERE ordering = (SELECT max(ordering) FROM ac_journal WHERE manifest = 'room.message.v1')";
         return lose.ExecuteNonQuery() == 1 ? code ?? 1 : 2;
     }
 }

@@ -20,7 +20,8 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         _postgres = postgres;
         Store = store ?? Folder.At("cluster.db");
-        for (var i = 1; i <= count; i++) Nodes.Add(Add(string.Create(CultureInfo.InvariantCulture, $"node{i}")));
+        for (var i = 1; i <= count; i++)
+            Nodes.Add(Add(string.Create(CultureInfo.InvariantCulture, $"node{i}")));
     }
 
     public TestFolder Folder { get; } = new();
@@ -36,7 +37,13 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         var (clients, link) = (TestPorts.Next(), TestPorts.Next());
         var log = string.Create(CultureInfo.InvariantCulture, $"{name}.{_all.Count + 1}.log");
-        var node = new SampleNode(name, new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}")), link, Folder.At(log), [.. Arguments(name, clients, link, with)]);
+        var node = new SampleNode(
+            name,
+            new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}")),
+            link,
+            Folder.At(log),
+            [.. Arguments(name, clients, link, with)]
+        );
         _all.Add(node);
         return node;
     }
@@ -56,16 +63,24 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         var nodes = Nodes.Except(without).ToList();
         var names = string.Join(' ', nodes.Select(n => n.Name).Order(StringComparer.Ordinal));
-        return await Await.UntilAsync($"{names} up and sharing the rooms", limit, HoldsAsync, () => nodes[0].DescribeAsync());
+        return await Await.UntilAsync($"{names} up and sharing the rooms", limit, HoldsAsync, () =>
+            nodes[0].DescribeAsync()
+        );
 
         async Task<bool> HoldsAsync()
         {
             foreach (var node in nodes)
-                if (await node.MembersUpAsync() != names) return false;
-            if (await nodes[0].StatusAsync() is not { } status) return false;
-            var owned = status.GetProperty("shards").EnumerateArray().Where(s => s.GetProperty("type").GetString() == "room")
+                if (await node.MembersUpAsync() != names)
+                    return false;
+            if (await nodes[0].StatusAsync() is not { } status)
+                return false;
+            var owned = status
+                .GetProperty("shards")
+                .EnumerateArray()
+                .Where(s => s.GetProperty("type").GetString() == "room")
                 .ToDictionary(s => s.GetProperty("owner").GetString()!, s => s.GetProperty("count").GetInt32());
-            return owned.Count > 0 && nodes.All(n => owned.GetValueOrDefault(n.Name) * nodes.Count * 3 >= owned.Values.Sum());
+            return owned.Count > 0
+                && nodes.All(n => owned.GetValueOrDefault(n.Name) * nodes.Count * 3 >= owned.Values.Sum());
         }
     }
 
@@ -76,7 +91,8 @@ internal sealed class SampleCluster : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             await node.PauseAsync();
-            if (inWrite ? !MayWrite(Store) : MayWrite(Store) && await GetsTurnAsync()) return;
+            if (inWrite ? !MayWrite(Store) : MayWrite(Store) && await GetsTurnAsync())
+                return;
             node.Resume();
             Assert.True(attempt < 1_000, $"{node.Name} was {(inWrite ? "never" : "always")} found in a write.");
             await Task.Delay(attempt % 7);
@@ -88,13 +104,17 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         var faults = new List<string>();
         foreach (var node in Nodes.AsEnumerable().Reverse())
-            if (await node.StopAsync() is var code && code != 0) faults.Add($"{node.Name} answered SIGTERM with {code?.ToString(CultureInfo.InvariantCulture) ?? "nothing"}");
+            if (await node.StopAsync() is var code && code != 0)
+                faults.Add(
+                    $"{node.Name} answered SIGTERM with {code?.ToString(CultureInfo.InvariantCulture) ?? "nothing"}"
+                );
         return string.Join(", ", faults);
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var node in _all) await node.DisposeAsync();
+        foreach (var node in _all)
+            await node.DisposeAsync();
         Folder.Dispose();
     }
 
@@ -113,7 +133,14 @@ internal sealed class SampleCluster : IAsyncDisposable
     /// <summary>Another node's write is over in a moment; one that lasts is that of the node that stands still.</summary>
     private static bool MayWrite(string store)
     {
-        using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = store, Pooling = false, DefaultTimeout = 1 }.ConnectionString);
+        using var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = store,
+                Pooling = false,
+                DefaultTimeout = 1,
+            }.ConnectionString
+        );
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = "BEGIN IMMEDIATE; ROLLBACK";
@@ -132,16 +159,26 @@ internal sealed class SampleCluster : IAsyncDisposable
     {
         string[] usual =
         [
-            "--urls", string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}"),
-            "--Cluster:Node:Name", name,
-            "--Cluster:Node:Link", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{link}"),
-            "--Cluster:Node:Clients", string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}"),
-            _postgres is null ? "--Cluster:Store:Sqlite" : "--Cluster:Store:Postgres", _postgres ?? Store,
-            "--Cluster:Data", Folder.Path,
-            "--Cluster:Secret", Secret,
+            "--urls",
+            string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}"),
+            "--Cluster:Node:Name",
+            name,
+            "--Cluster:Node:Link",
+            string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{link}"),
+            "--Cluster:Node:Clients",
+            string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{clients}"),
+            _postgres is null ? "--Cluster:Store:Sqlite" : "--Cluster:Store:Postgres",
+            _postgres ?? Store,
+            "--Cluster:Data",
+            Folder.Path,
+            "--Cluster:Secret",
+            Secret,
         ];
         for (var i = 0; i < usual.Length; i += 2)
-            if (Array.IndexOf(with, usual[i]) < 0) yield return $"{usual[i]}={usual[i + 1]}";
-        for (var i = 0; i < with.Length; i += 2) if (with[i + 1] is { } value) yield return $"{with[i]}={value}";
+            if (Array.IndexOf(with, usual[i]) < 0)
+                yield return $"{usual[i]}={usual[i + 1]}";
+        for (var i = 0; i < with.Length; i += 2)
+            if (with[i + 1] is { } value)
+                yield return $"{with[i]}={value}";
     }
 }

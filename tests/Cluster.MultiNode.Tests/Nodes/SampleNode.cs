@@ -13,7 +13,14 @@ namespace ActorCluster.MultiNode.Tests.Nodes;
 /// <param name="log">File that takes what it prints.</param>
 /// <param name="arguments">Of the server.</param>
 /// <param name="within">A command that starts it somewhere else, such as in a network namespace; null: none.</param>
-internal sealed class SampleNode(string name, Uri clients, int linkPort, string log, IReadOnlyList<string> arguments, IReadOnlyList<string>? within = null) : IAsyncDisposable
+internal sealed class SampleNode(
+    string name,
+    Uri clients,
+    int linkPort,
+    string log,
+    IReadOnlyList<string> arguments,
+    IReadOnlyList<string>? within = null
+) : IAsyncDisposable
 {
     private const int SigCont = 18;
     private const int SigStop = 19;
@@ -41,14 +48,23 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
 
     public async Task StartAsync()
     {
-        if (_process is { } old) await old.DisposeAsync();
+        if (_process is { } old)
+            await old.DisposeAsync();
         string[] command = [.. within ?? [], "dotnet", Release, .. arguments];
         _process = NodeProcess.Start(command[0], command[1..], log);
     }
 
     /// <summary>Waits until clients may be sent to it.</summary>
     public Task<TimeSpan> ReadyAsync(TimeSpan limit) =>
-        Await.UntilAsync($"{name} is ready", limit, async () => Process.HasExited ? throw new InvalidOperationException($"{name} exited with code {Process.ExitCode}: {Tail()}") : await IsReadyAsync(), DescribeAsync);
+        Await.UntilAsync(
+            $"{name} is ready",
+            limit,
+            async () =>
+                Process.HasExited
+                    ? throw new InvalidOperationException($"{name} exited with code {Process.ExitCode}: {Tail()}")
+                    : await IsReadyAsync(),
+            DescribeAsync
+        );
 
     public async Task<bool> IsReadyAsync()
     {
@@ -78,26 +94,47 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
     }
 
     /// <summary>Names of the members that this node sees up, sorted.</summary>
-    public async Task<string> MembersUpAsync() => await StatusAsync() is { } status
-        ? string.Join(' ', status.GetProperty("members").EnumerateArray().Where(m => m.GetProperty("status").GetString() == "up").Select(m => m.GetProperty("name").GetString()).Order())
-        : "";
+    public async Task<string> MembersUpAsync() =>
+        await StatusAsync() is { } status
+            ? string.Join(
+                ' ',
+                status
+                    .GetProperty("members")
+                    .EnumerateArray()
+                    .Where(m => m.GetProperty("status").GetString() == "up")
+                    .Select(m => m.GetProperty("name").GetString())
+                    .Order()
+            )
+            : "";
 
-    public async Task<long> IncarnationAsync() => await StatusAsync() is { } status ? status.GetProperty("incarnation").GetInt64() : 0;
+    public async Task<long> IncarnationAsync() =>
+        await StatusAsync() is { } status ? status.GetProperty("incarnation").GetInt64() : 0;
 
     /// <remarks>A connection that ends just as it was made comes out of the client as the socket's own exception.</remarks>
-    private static bool IsNoAnswer(Exception cause) => cause is HttpRequestException or TaskCanceledException or SocketException;
+    private static bool IsNoAnswer(Exception cause) =>
+        cause is HttpRequestException or TaskCanceledException or SocketException;
 
     public async Task<string> DescribeAsync()
     {
         var ready = "no answer";
-        try { ready = await Http.GetStringAsync(new Uri(clients, "/cluster/status")); }
-        catch (Exception cause) when (IsNoAnswer(cause)) { ready = cause.Message; }
+        try
+        {
+            ready = await Http.GetStringAsync(new Uri(clients, "/cluster/status"));
+        }
+        catch (Exception cause) when (IsNoAnswer(cause))
+        {
+            ready = cause.Message;
+        }
         return $"{name}: {ready} Log: {Tail()}";
     }
 
     /// <summary>Waits for the process to end by itself.</summary>
     public async Task<int> ExitAsync(TimeSpan limit) =>
-        await Process.WaitAsync(limit) is { } code ? code : throw new TimeoutException($"{name} was expected to exit within {limit.TotalSeconds} s. {await DescribeAsync()}");
+        await Process.WaitAsync(limit) is { } code
+            ? code
+            : throw new TimeoutException(
+                $"{name} was expected to exit within {limit.TotalSeconds} s. {await DescribeAsync()}"
+            );
 
     /// <summary>SIGTERM; returns the exit code.</summary>
     public Task<int?> StopAsync()
@@ -114,7 +151,12 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
         Needs.Use(Needs.Linux);
         Process.Signal(SigStop);
         var state = string.Create(CultureInfo.InvariantCulture, $"/proc/{Process.Id}/stat");
-        return Await.UntilAsync($"{name} is stopped", TimeSpan.FromSeconds(5), () => Task.FromResult(File.ReadAllText(state).Split(") ")[^1][0] == 'T'), () => Task.FromResult(File.ReadAllText(state)));
+        return Await.UntilAsync(
+            $"{name} is stopped",
+            TimeSpan.FromSeconds(5),
+            () => Task.FromResult(File.ReadAllText(state).Split(") ")[^1][0] == 'T'),
+            () => Task.FromResult(File.ReadAllText(state))
+        );
     }
 
     public void Resume() => Process.Signal(SigCont);
@@ -123,19 +165,24 @@ internal sealed class SampleNode(string name, Uri clients, int linkPort, string 
     public (int Threads, int Files) Holdings()
     {
         var process = string.Create(CultureInfo.InvariantCulture, $"/proc/{Process.Id}");
-        return (Directory.GetDirectories(process + "/task").Length, Directory.GetFileSystemEntries(process + "/fd").Length);
+        return (
+            Directory.GetDirectories(process + "/task").Length,
+            Directory.GetFileSystemEntries(process + "/fd").Length
+        );
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_process is { } process) await process.DisposeAsync();
+        if (_process is { } process)
+            await process.DisposeAsync();
     }
 
     private string Tail() => string.Join(" | ", Lines.TakeLast(15));
 
     private static string Read(string path)
     {
-        if (!File.Exists(path)) return "";
+        if (!File.Exists(path))
+            return "";
         using var reader = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
         return reader.ReadToEnd();
     }

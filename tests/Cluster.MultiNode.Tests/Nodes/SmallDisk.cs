@@ -11,7 +11,9 @@ internal sealed class SmallDisk : IAsyncDisposable
     /// <exception cref="InvalidOperationException">This process may not mount, and may not ask for it by sudo.</exception>
     public static async Task<SmallDisk> MountAsync(string folder, int megabytes)
     {
-        await Shell.RunAsync($"{string.Join(' ', Shell.Root)} mount -t tmpfs -o size={megabytes}m,mode=777 tmpfs '{folder}'");
+        await Shell.RunAsync(
+            $"{string.Join(' ', Shell.Root)} mount -t tmpfs -o size={megabytes}m,mode=777 tmpfs '{folder}'"
+        );
         return new SmallDisk(folder);
     }
 
@@ -20,12 +22,19 @@ internal sealed class SmallDisk : IAsyncDisposable
     /// <summary>Not one byte is left.</summary>
     public void Fill()
     {
-        using var ballast = new FileStream(At("ballast"), FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        using var ballast = new FileStream(
+            At("ballast"),
+            FileMode.Append,
+            FileAccess.Write,
+            FileShare.Read,
+            bufferSize: 0
+        );
         for (var size = 65_536; size > 0; size /= 2)
         {
             try
             {
-                while (true) ballast.Write(new byte[size]);
+                while (true)
+                    ballast.Write(new byte[size]);
             }
             catch (IOException)
             {
@@ -37,5 +46,6 @@ internal sealed class SmallDisk : IAsyncDisposable
     public void Free() => File.Delete(At("ballast"));
 
     /// <remarks>Lazily: should a process still have a file open, the disk goes with it.</remarks>
-    public async ValueTask DisposeAsync() => await Shell.RunAsync($"{string.Join(' ', Shell.Root)} umount -l '{_folder}'");
+    public async ValueTask DisposeAsync() =>
+        await Shell.RunAsync($"{string.Join(' ', Shell.Root)} umount -l '{_folder}'");
 }

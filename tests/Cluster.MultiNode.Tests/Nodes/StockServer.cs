@@ -15,8 +15,12 @@ internal static class StockServer
     /// <summary><c>akka</c> for Akka.NET's split-brain resolver, <c>store</c> for our downing provider.</summary>
     public const string Downing = "Stock:Downing";
 
-    public static Task<int> RunAsync(string[] arguments) => ClusterHost.RunAsync(arguments, given =>
-        ChatServer.Build(given, "shop", (akka, settings) => WithOwnCluster(akka, settings).WithClusterStore(settings.GetSection("Cluster"))));
+    public static Task<int> RunAsync(string[] arguments) =>
+        ClusterHost.RunAsync(arguments, given =>
+            ChatServer.Build(given, "shop", (akka, settings) =>
+                WithOwnCluster(akka, settings).WithClusterStore(settings.GetSection("Cluster"))
+            )
+        );
 
     private static AkkaConfigurationBuilder WithOwnCluster(AkkaConfigurationBuilder akka, IConfiguration settings)
     {
@@ -25,13 +29,20 @@ internal static class StockServer
 
         // A first seed node that restarts inside a partition would form a second cluster, so it is one only at its first start.
         var started = Path.Combine(settings["Cluster:Data"]!, "started");
-        if (File.Exists(started)) seeds = [.. seeds.Where(seed => seed != self)];
+        if (File.Exists(started))
+            seeds = [.. seeds.Where(seed => seed != self)];
         File.WriteAllText(started, "");
 
-        var cluster = new Akka.Cluster.Hosting.ClusterOptions { SeedNodes = [.. seeds.Select(seed => $"akka.tcp://shop@{seed}")] };
+        var cluster = new Akka.Cluster.Hosting.ClusterOptions
+        {
+            SeedNodes = [.. seeds.Select(seed => $"akka.tcp://shop@{seed}")],
+        };
         if (settings[Downing] == "store")
         {
-            akka.AddHocon("akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Runtime\"", HoconAddMode.Prepend);
+            akka.AddHocon(
+                "akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Runtime\"",
+                HoconAddMode.Prepend
+            );
         }
         else
         {

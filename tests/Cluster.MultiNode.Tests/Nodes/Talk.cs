@@ -22,7 +22,10 @@ internal sealed class Talk : IAsyncDisposable
     public string TakeLongestWait()
     {
         var longest = _users.Select(u => u.TakeLongest()).MaxBy(l => l.Wait);
-        return string.Create(CultureInfo.InvariantCulture, $"{longest.Wait.TotalMilliseconds:0} ms waited '{longest.Text}' in {longest.Room}, begun {longest.Since.TotalSeconds:0.0} s before now");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{longest.Wait.TotalMilliseconds:0} ms waited '{longest.Text}' in {longest.Room}, begun {longest.Since.TotalSeconds:0.0} s before now"
+        );
     }
 
     public static async Task<Talk> BeginAsync(SampleCluster cluster, int users)
@@ -30,7 +33,10 @@ internal sealed class Talk : IAsyncDisposable
         var talk = new Talk();
         for (var i = 0; i < users; i++)
         {
-            var user = new User(string.Create(CultureInfo.InvariantCulture, $"user{i}"), [.. cluster.Nodes.Select((_, n) => cluster[(i + n) % cluster.Nodes.Count].Clients)]);
+            var user = new User(
+                string.Create(CultureInfo.InvariantCulture, $"user{i}"),
+                [.. cluster.Nodes.Select((_, n) => cluster[(i + n) % cluster.Nodes.Count].Clients)]
+            );
             talk._users.Add(user);
             await user.JoinAsync();
         }
@@ -47,9 +53,20 @@ internal sealed class Talk : IAsyncDisposable
     {
         var from = _users.Where(u => u.Node != except?.Name).ToDictionary(u => u, u => u.Acknowledged.Count);
         return Await.UntilAsync(
-            $"every user is acknowledged {messages} messages {when}", limit,
-            () => _talking.IsFaulted ? throw _talking.Exception! : Task.FromResult(from.All(u => u.Key.Acknowledged.Count >= u.Value + messages)),
-            () => Task.FromResult(string.Join(", ", from.Select(u => $"{u.Key.Name} {u.Key.Acknowledged.Count - u.Value} at {u.Key.Node}"))));
+            $"every user is acknowledged {messages} messages {when}",
+            limit,
+            () =>
+                _talking.IsFaulted
+                    ? throw _talking.Exception!
+                    : Task.FromResult(from.All(u => u.Key.Acknowledged.Count >= u.Value + messages)),
+            () =>
+                Task.FromResult(
+                    string.Join(
+                        ", ",
+                        from.Select(u => $"{u.Key.Name} {u.Key.Acknowledged.Count - u.Value} at {u.Key.Node}")
+                    )
+                )
+        );
     }
 
     /// <summary>Ends the talk once every command that was begun is answered. To be called before it is judged.</summary>
@@ -57,7 +74,8 @@ internal sealed class Talk : IAsyncDisposable
     {
         await _enough.CancelAsync();
         await _talking.WaitAsync(TimeSpan.FromSeconds(30));
-        foreach (var user in _users) await user.DisposeAsync(); // What was delivered stands still from here on.
+        foreach (var user in _users)
+            await user.DisposeAsync(); // What was delivered stands still from here on.
     }
 
     /// <summary>Everything that is wrong between what was acknowledged, what was delivered and what the store has; empty if nothing is.</summary>
@@ -69,21 +87,35 @@ internal sealed class Talk : IAsyncDisposable
         var faults = new List<string>();
         foreach (var (room, journal) in journals)
         {
-            if (journal.Gaps > 0) faults.Add($"{room} has {journal.Gaps} gaps");
-            if (journal.RepeatedCommands > 0) faults.Add($"{room} has {journal.RepeatedCommands} commands twice");
+            if (journal.Gaps > 0)
+                faults.Add($"{room} has {journal.Gaps} gaps");
+            if (journal.RepeatedCommands > 0)
+                faults.Add($"{room} has {journal.RepeatedCommands} commands twice");
         }
         foreach (var user in _users)
         {
             foreach (var (room, seq, text) in user.Acknowledged)
-                if (!journals.TryGetValue(room, out var journal) || journal[seq].Hash != RowHash.Of(RowKind.Message, user.Name, text)) faults.Add($"{user.Name} was acknowledged '{text}' as {seq} of {room}, which the store does not have");
+                if (
+                    !journals.TryGetValue(room, out var journal)
+                    || journal[seq].Hash != RowHash.Of(RowKind.Message, user.Name, text)
+                )
+                    faults.Add(
+                        $"{user.Name} was acknowledged '{text}' as {seq} of {room}, which the store does not have"
+                    );
             foreach (var (room, items) in user.Delivered)
             {
                 var cursor = items[0].From - 1;
                 foreach (var item in items)
                 {
-                    if (item.From != cursor + 1) faults.Add($"{user.Name} got {item.From} of {room} after {cursor}");
+                    if (item.From != cursor + 1)
+                        faults.Add($"{user.Name} got {item.From} of {room} after {cursor}");
                     cursor = item.Seq;
-                    if (item.Kind == RoomItemKind.Message && journals.TryGetValue(room, out var journal) && journal[item.Seq].Hash != RowHash.Of(RowKind.Message, item.User, item.Text)) faults.Add($"{user.Name} got another {item.Seq} of {room} than the store has");
+                    if (
+                        item.Kind == RoomItemKind.Message
+                        && journals.TryGetValue(room, out var journal)
+                        && journal[item.Seq].Hash != RowHash.Of(RowKind.Message, item.User, item.Text)
+                    )
+                        faults.Add($"{user.Name} got another {item.Seq} of {room} than the store has");
                 }
             }
         }
@@ -93,7 +125,8 @@ internal sealed class Talk : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _enough.CancelAsync();
-        foreach (var user in _users) await user.DisposeAsync();
+        foreach (var user in _users)
+            await user.DisposeAsync();
         await _talking.ContinueWith(static _ => { }, TaskScheduler.Default); // Its fault, if any, was shown where it was awaited.
         _enough.Dispose();
     }
@@ -122,19 +155,25 @@ internal sealed class Talk : IAsyncDisposable
         public async Task JoinAsync()
         {
             await _client.ConnectAsync();
-            foreach (var room in _rooms) await _client.JoinAsync(room).WaitAsync(TimeSpan.FromSeconds(30));
+            foreach (var room in _rooms)
+                await _client.JoinAsync(room).WaitAsync(TimeSpan.FromSeconds(30));
         }
 
         public async Task TalkAsync(CancellationToken enough)
         {
             for (var i = 0; !enough.IsCancellationRequested; i++)
             {
-                var (room, text) = (_rooms[i % _rooms.Length], string.Create(CultureInfo.InvariantCulture, $"{Name} says {i}"));
+                var (room, text) = (
+                    _rooms[i % _rooms.Length],
+                    string.Create(CultureInfo.InvariantCulture, $"{Name} says {i}")
+                );
                 var asked = TimeProvider.System.GetTimestamp();
                 var seq = await _client.SayAsync(room, text);
                 Acknowledged.Enqueue((room, seq, text));
                 if (TimeProvider.System.GetElapsedTime(asked) is var wait)
-                    lock (_client) if (wait > _longest.Wait) _longest = (wait, asked, room, text);
+                    lock (_client)
+                        if (wait > _longest.Wait)
+                            _longest = (wait, asked, room, text);
                 await Task.Delay(Between, CancellationToken.None); // A talk, not a load test: others measure on these cores.
             }
         }

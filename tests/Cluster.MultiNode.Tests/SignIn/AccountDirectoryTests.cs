@@ -15,7 +15,9 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
     public async Task Names_are_resolved_as_the_sign_in_resolves_them_and_user_in_the_query_names_anybody()
     {
         await _cluster.StartAsync();
-        using Browser lena = new(), rene = new(), local = new();
+        using Browser lena = new(),
+            rene = new(),
+            local = new();
         await CallAsync(lena, "POST /account/register", """{"name":"Lena","password":"correct horse"}""");
         await CallAsync(rene, "POST /account/register", """{"name":"Ren\u00e9","password":"correct horse"}""");
 
@@ -25,12 +27,18 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
         var conversation = Assert.Single((await CallAsync(rene, "GET /api/chat/rooms"))["rooms"]!.AsArray())!;
         Assert.Equal(("Lena", 1), ((string?)conversation["direct"], (int)conversation["unread"]!));
         Assert.Equal("UnknownUser", (string?)(await CallAsync(lena, "PUT /api/chat/direct/omar/members/me"))["code"]);
-        Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?text=REN"))["profiles"]![0]!["user"]);
+        Assert.Equal(
+            "Ren\u00e9",
+            (string?)(await CallAsync(lena, "GET /api/chat/users?text=REN"))["profiles"]![0]!["user"]
+        );
         Assert.Equal(1, (int?)(await CallAsync(local, "PUT /api/chat/direct/omar/members/me?user=ann"))["seq"]);
         Assert.Equal(2, (await CallAsync(local, "GET /api/chat/all-rooms?user=operator"))["rooms"]!.AsArray().Count);
 
         await CallAsync(rene, "POST /account/display-name", """{"displayName":"R. Müller"}""");
-        Assert.Equal("Ren\u00e9", (string?)(await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]![0]!["user"]);
+        Assert.Equal(
+            "Ren\u00e9",
+            (string?)(await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]![0]!["user"]
+        );
         await CallAsync(lena, "POST /account/display-name", """{"displayName":"R. Müller"}""");
         Assert.Empty((await CallAsync(lena, "GET /api/chat/users?users=r.%20muller"))["profiles"]!.AsArray());
 
@@ -41,7 +49,9 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
     private async Task SeeChangesAsync(Browser local)
     {
         await using var ann = await ConnectAsync("ann");
-        var changed = new TaskCompletionSource<IReadOnlyList<string>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var changed = new TaskCompletionSource<IReadOnlyList<string>>(
+            TaskCreationOptions.RunContinuationsAsynchronously
+        );
         ann.ProfilesChanged += users => changed.TrySetResult(users);
         Assert.Equal(new("Lena", "R. Müller") { IsAmbiguous = true }, Assert.Single(await ann.UsersAsync(["Lena"])));
 
@@ -63,7 +73,10 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
         await admin.PinMessageAsync("yard", spam);
         await admin.DeleteAsync("yard", spam);
         await admin.DoAsync("yard", "ban", "olga");
-        Assert.Equal(ErrorCodes.Removed, (await Assert.ThrowsAsync<CommandRefusedException>(() => owner.JoinAsync("yard"))).Code);
+        Assert.Equal(
+            ErrorCodes.Removed,
+            (await Assert.ThrowsAsync<CommandRefusedException>(() => owner.JoinAsync("yard"))).Code
+        );
     }
 
     private async Task<ClusterClient> ConnectAsync(string user)
@@ -75,7 +88,11 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
 
     private async Task<JsonNode> CallAsync(Browser browser, string route, string? body = null)
     {
-        using var answer = await browser.SendAsync(new HttpMethod(route.Split(' ')[0]), new Uri(_cluster[0].Clients, route.Split(' ')[1]), body);
+        using var answer = await browser.SendAsync(
+            new HttpMethod(route.Split(' ')[0]),
+            new Uri(_cluster[0].Clients, route.Split(' ')[1]),
+            body
+        );
         return JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
     }
 }

@@ -40,9 +40,17 @@ public sealed class AccountManagementTests
         using var laptop = await SignedInAsync(server, "register", "Nora");
         using var phone = await SignedInAsync(server, "sign-in", "Nora");
 
-        Assert.Equal("WrongCurrentPassword", await CodeAsync(laptop, server, "password", new() { ["password"] = Second, ["newPassword"] = Second }));
-        Assert.Equal("BadPassword", await CodeAsync(laptop, server, "password", new() { ["password"] = First, ["newPassword"] = "short" }));
-        Assert.Null(await CodeAsync(laptop, server, "password", new() { ["password"] = First, ["newPassword"] = Second }));
+        Assert.Equal(
+            "WrongCurrentPassword",
+            await CodeAsync(laptop, server, "password", new() { ["password"] = Second, ["newPassword"] = Second })
+        );
+        Assert.Equal(
+            "BadPassword",
+            await CodeAsync(laptop, server, "password", new() { ["password"] = First, ["newPassword"] = "short" })
+        );
+        Assert.Null(
+            await CodeAsync(laptop, server, "password", new() { ["password"] = First, ["newPassword"] = Second })
+        );
 
         Assert.Equal(("Nora user", "nobody"), (await laptop.MeAsync(server), await phone.MeAsync(server)));
         Assert.Equal(HttpStatusCode.Unauthorized, (await phone.OrderAsync(server, "sign-in", "Nora", First)).Status);
@@ -57,7 +65,10 @@ public sealed class AccountManagementTests
         using var stranger = await SignedInAsync(server, "register", "Eve");
         var sessions = (await AskAsync(laptop, server, "own"))["sessions"]!.AsArray();
         var ofPhone = sessions.Single(session => (string?)session!["agent"] == "A phone")!;
-        Assert.Equal((3, 1, "127.0.0.1"), (sessions.Count, sessions.Count(session => (bool)session!["current"]!), (string?)ofPhone["address"]));
+        Assert.Equal(
+            (3, 1, "127.0.0.1"),
+            (sessions.Count, sessions.Count(session => (bool)session!["current"]!), (string?)ofPhone["address"])
+        );
 
         await AskAsync(stranger, server, "end-session", new() { ["session"] = (string?)ofPhone["id"] });
         Assert.Equal("Omar user", await phone.MeAsync(server));
@@ -74,7 +85,10 @@ public sealed class AccountManagementTests
         using var taro = await SignedInAsync(server, "register", "ｔａｒｏ");
 
         Assert.Equal("NameTaken", await CodeAsync(taro, server, "display-name", new() { ["displayName"] = "B0SS" }));
-        Assert.Equal("BadDisplayName", await CodeAsync(taro, server, "display-name", new() { ["displayName"] = new string('x', 101) }));
+        Assert.Equal(
+            "BadDisplayName",
+            await CodeAsync(taro, server, "display-name", new() { ["displayName"] = new string('x', 101) })
+        );
         var renamed = await AskAsync(taro, server, "display-name", new() { ["displayName"] = " 山田 ヤマダ\u0000 " });
 
         Assert.Equal("山田 ヤマダ", (string?)renamed["account"]!["displayName"]);
@@ -104,7 +118,14 @@ public sealed class AccountManagementTests
 
         // The last admin has forgotten the password.
         using var atTheServer = new Browser();
-        Assert.Null(await CodeAsync(atTheServer, server, "users/reset?user=operator", new() { ["name"] = "Boss", ["password"] = Second }));
+        Assert.Null(
+            await CodeAsync(
+                atTheServer,
+                server,
+                "users/reset?user=operator",
+                new() { ["name"] = "Boss", ["password"] = Second }
+            )
+        );
         Assert.Equal(HttpStatusCode.OK, (await admin.OrderAsync(server, "sign-in", "Boss", Second)).Status);
     }
 
@@ -125,7 +146,12 @@ public sealed class AccountManagementTests
 
     private static async Task TellApartAsync(SignInServer server, Browser admin)
     {
-        var directory = new AccountDirectory(server.Get<SampleStore>(), server.Get<AccountBook>(), null!, server.Get<SignInOptions>());
+        var directory = new AccountDirectory(
+            server.Get<SampleStore>(),
+            server.Get<AccountBook>(),
+            null!,
+            server.Get<SignInOptions>()
+        );
         using var bob = await SignedInAsync(server, "register", "bob");
         server.Get<Accounts>().Add(new Account("kim", "no hash", IsAdmin: false));
         server.Get<AccountBook>().SetDisplayName("kim", "Kim Lee");
@@ -149,7 +175,10 @@ public sealed class AccountManagementTests
         async Task AssertAsync(string ambiguous, string locked, string changed)
         {
             var profiles = await directory.DescribeAsync(new ClaimsPrincipal(), ["bob", "kai", "kim"], default);
-            Assert.Equal(ambiguous, string.Join(' ', profiles.Where(one => one.IsAmbiguous).Select(one => one.Id).Order()));
+            Assert.Equal(
+                ambiguous,
+                string.Join(' ', profiles.Where(one => one.IsAmbiguous).Select(one => one.Id).Order())
+            );
             Assert.Equal(locked, string.Join(' ', profiles.Where(one => one.IsLocked).Select(one => one.Id)));
             Assert.Equal(changed, string.Join(' ', server.TakeChangedProfiles()));
         }
@@ -158,10 +187,11 @@ public sealed class AccountManagementTests
     private static async Task PageAsync(SignInServer server, Browser admin)
     {
         var names = Enumerable.Range(100, 55).Select(number => $"many{number}").ToList();
-        foreach (var name in names) server.Get<Accounts>().Add(new Account(name, "no hash", IsAdmin: false));
+        foreach (var name in names)
+            server.Get<Accounts>().Add(new Account(name, "no hash", IsAdmin: false));
         List<string> listed = [];
 
-        for (var after = ""; after is not null;)
+        for (var after = ""; after is not null; )
         {
             var page = await AskAsync(admin, server, $"users?find=many&after={after}");
             listed.AddRange(NamesOf(page));
@@ -171,21 +201,41 @@ public sealed class AccountManagementTests
         Assert.Equal(names, listed);
     }
 
-    private static IEnumerable<string> NamesOf(JsonNode page) => page["users"]!.AsArray().Select(user => (string)user!["name"]!);
+    private static IEnumerable<string> NamesOf(JsonNode page) =>
+        page["users"]!.AsArray().Select(user => (string)user!["name"]!);
 
-    private static async Task<Browser> SignedInAsync(SignInServer server, string how, string name, string agent = "A browser")
+    private static async Task<Browser> SignedInAsync(
+        SignInServer server,
+        string how,
+        string name,
+        string agent = "A browser"
+    )
     {
         var browser = new Browser { Headers = { ["User-Agent"] = agent } };
         Assert.Equal(HttpStatusCode.OK, (await browser.OrderAsync(server, how, name, First)).Status);
         return browser;
     }
 
-    private static async Task<string?> CodeAsync(Browser browser, SignInServer server, string route, JsonObject? body = null) =>
-        (string?)(await AskAsync(browser, server, route, body))["code"];
+    private static async Task<string?> CodeAsync(
+        Browser browser,
+        SignInServer server,
+        string route,
+        JsonObject? body = null
+    ) => (string?)(await AskAsync(browser, server, route, body))["code"];
 
-    private static async Task<JsonNode> AskAsync(Browser browser, SignInServer server, string route, JsonObject? body = null)
+    private static async Task<JsonNode> AskAsync(
+        Browser browser,
+        SignInServer server,
+        string route,
+        JsonObject? body = null
+    )
     {
-        using var answer = await browser.SendAsync(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(server.Url, $"/account/{route}"), body?.ToJsonString());
-        return JsonNode.Parse(await answer.Content.ReadAsStringAsync()) ?? throw new JsonException($"{route} has no answer.");
+        using var answer = await browser.SendAsync(
+            body is null ? HttpMethod.Get : HttpMethod.Post,
+            new Uri(server.Url, $"/account/{route}"),
+            body?.ToJsonString()
+        );
+        return JsonNode.Parse(await answer.Content.ReadAsStringAsync())
+            ?? throw new JsonException($"{route} has no answer.");
     }
 }

@@ -50,7 +50,10 @@ public sealed class AccountNameTests
     {
         Assert.Null(AccountName.Read(new string('x', 64)).Fault);
         Assert.Null(AccountName.Read(string.Concat(Enumerable.Repeat("e\u0301", 64))).Fault);
-        Assert.Equal("The name has 65 characters; 64 are allowed. Some letters count as two.", AccountName.Read(new string('x', 65)).Fault);
+        Assert.Equal(
+            "The name has 65 characters; 64 are allowed. Some letters count as two.",
+            AccountName.Read(new string('x', 65)).Fault
+        );
     }
 
     [Theory]

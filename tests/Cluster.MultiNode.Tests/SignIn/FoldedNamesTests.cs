@@ -21,16 +21,28 @@ public sealed class FoldedNamesTests
         var table = store.Table("sample_profile");
         await using var line = new StoreLine(store);
         var insert = $"INSERT INTO {table} VALUES(@name, 'أحمد', 'outdated', 0)";
-        await line.TransactAsync(db => db.RunAllAsync(
-            Enumerable.Range(0, 501).Select(number => new StoreStatement(insert, ("name", $"folded{number}")))));
+        await line.TransactAsync(db =>
+            db.RunAllAsync(
+                Enumerable.Range(0, 501).Select(number => new StoreStatement(insert, ("name", $"folded{number}")))
+            )
+        );
         var looks = store.Table("sample_look");
-        await line.TransactAsync(db => db.RunAsync($"INSERT INTO {looks} VALUES('folded7', 'outdated'), ('deleted', 'outdated')"));
+        await line.TransactAsync(db =>
+            db.RunAsync($"INSERT INTO {looks} VALUES('folded7', 'outdated'), ('deleted', 'outdated')")
+        );
 
         await FoldedNames.RefreshAsync(store, default);
 
-        Assert.Equal(501, await line.ReadAsync(db => db.CountAsync($"SELECT count(*) FROM {table} WHERE folded = 'احمد'")));
-        var counts = await line.ReadAsync(db => db.ReadAsync(
-            row => row.GetInt64(0), $"SELECT count(*) FROM {looks} WHERE name LIKE 'folded%' OR name = 'deleted' GROUP BY skeleton"));
+        Assert.Equal(
+            501,
+            await line.ReadAsync(db => db.CountAsync($"SELECT count(*) FROM {table} WHERE folded = 'احمد'"))
+        );
+        var counts = await line.ReadAsync(db =>
+            db.ReadAsync(
+                row => row.GetInt64(0),
+                $"SELECT count(*) FROM {looks} WHERE name LIKE 'folded%' OR name = 'deleted' GROUP BY skeleton"
+            )
+        );
         Assert.Equal([501], counts);
     }
 }

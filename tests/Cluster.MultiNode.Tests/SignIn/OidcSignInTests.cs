@@ -15,7 +15,13 @@ public sealed class OidcSignInTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _provider = await OidcProvider.StartAsync();
-        _server = await SignInServer.StartAsync(_folder, ("SignIn:Oidc:Authority", _provider.Url), ("SignIn:Oidc:ClientId", OidcProvider.ClientId), ("SignIn:Oidc:ClientSecret", "hidden"), ("SignIn:Oidc:Admin", "groups=chat-admins"));
+        _server = await SignInServer.StartAsync(
+            _folder,
+            ("SignIn:Oidc:Authority", _provider.Url),
+            ("SignIn:Oidc:ClientId", OidcProvider.ClientId),
+            ("SignIn:Oidc:ClientSecret", "hidden"),
+            ("SignIn:Oidc:Admin", "groups=chat-admins")
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -42,8 +48,10 @@ public sealed class OidcSignInTests : IAsyncLifetime
     [InlineData(true)]
     public async Task A_provider_that_does_not_answer_or_refuses_leads_back_to_the_page(bool refuses)
     {
-        if (refuses) _provider.RefusesPushes = true;
-        else await _provider.DisposeAsync();
+        if (refuses)
+            _provider.RefusesPushes = true;
+        else
+            await _provider.DisposeAsync();
         using var browser = new Browser();
         using var answer = await browser.SendAsync(HttpMethod.Get, new Uri(_server.Url, "/account/oidc"));
         Assert.Equal("/sign-in.html?problem=provider", answer.Headers.Location?.OriginalString);
@@ -67,7 +75,8 @@ public sealed class OidcSignInTests : IAsyncLifetime
         using var deleted = CopyOf(browser);
         Assert.Equal(("nobody", "ann@SSO user"), (await replaced.MeAsync(_server), await deleted.MeAsync(_server)));
 
-        using (var db = _server.Get<SampleStore>().Open()) db.Run("DELETE FROM sample_account");
+        using (var db = _server.Get<SampleStore>().Open())
+            db.Run("DELETE FROM sample_account");
 
         Assert.Equal(("ann@SSO user", "nobody"), (await SignInAsync("1", "ann"), await deleted.MeAsync(_server)));
 
@@ -83,7 +92,12 @@ public sealed class OidcSignInTests : IAsyncLifetime
     /// <summary>All the way: to the provider, back, and on to the page that was wanted.</summary>
     private async Task<string> SignInAsync(Browser browser, string subject, string name, params string[] groups)
     {
-        _provider.Claims = [new Claim("sub", subject), new Claim("preferred_username", name), .. groups.Select(group => new Claim("groups", group))];
+        _provider.Claims =
+        [
+            new Claim("sub", subject),
+            new Claim("preferred_username", name),
+            .. groups.Select(group => new Claim("groups", group)),
+        ];
         var url = new Uri(_server.Url, "/account/oidc?return=conference.html%3Fname%3Dstandup");
         for (var steps = 0; steps < 3; steps++)
         {

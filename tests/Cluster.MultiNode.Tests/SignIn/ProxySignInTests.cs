@@ -25,7 +25,12 @@ public sealed class ProxySignInTests : IDisposable
     [InlineData("10.1.2.3", "chat-admins", "Forbidden")]
     public async Task The_header_is_believed_from_the_proxy_alone(string from, string groups, string who)
     {
-        await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Proxy:Header", "X-User"), ("SignIn:Proxy:From", from), ("SignIn:Proxy:Admin", "X-Groups=chat-admins"));
+        await using var server = await SignInServer.StartAsync(
+            _folder,
+            ("SignIn:Proxy:Header", "X-User"),
+            ("SignIn:Proxy:From", from),
+            ("SignIn:Proxy:Admin", "X-Groups=chat-admins")
+        );
         _browser.Headers["X-User"] = "ann";
         _browser.Headers["X-Groups"] = groups;
         Assert.Equal(who, await _browser.MeAsync(server));
@@ -36,17 +41,28 @@ public sealed class ProxySignInTests : IDisposable
     {
         await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Proxy:From", "127.0.0.1"));
         Assert.Equal("nobody", await _browser.MeAsync(server, "?user=operator"));
-        Assert.Equal(HttpStatusCode.Forbidden, (await _browser.OrderAsync(server, "register", "ann", "correct horse")).Status);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await _browser.OrderAsync(server, "register", "ann", "correct horse")).Status
+        );
     }
 
     [Fact]
     public async Task Failures_of_one_person_behind_the_proxy_do_not_hold_up_another()
     {
-        await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Proxy:From", "127.0.0.1"), ("SignIn:Register", "true"));
+        await using var server = await SignInServer.StartAsync(
+            _folder,
+            ("SignIn:Proxy:From", "127.0.0.1"),
+            ("SignIn:Register", "true")
+        );
         await _browser.OrderAsync(server, "register", "ann", "correct horse");
         _browser.Headers["X-Forwarded-For"] = "192.0.2.1";
-        for (var i = 0; i < Throttle.NameFailuresMax; i++) await _browser.OrderAsync(server, "sign-in", "ann", "wrong horse");
-        Assert.Equal(HttpStatusCode.TooManyRequests, (await _browser.OrderAsync(server, "sign-in", "ann", "correct horse")).Status);
+        for (var i = 0; i < Throttle.NameFailuresMax; i++)
+            await _browser.OrderAsync(server, "sign-in", "ann", "wrong horse");
+        Assert.Equal(
+            HttpStatusCode.TooManyRequests,
+            (await _browser.OrderAsync(server, "sign-in", "ann", "correct horse")).Status
+        );
         _browser.Headers["X-Forwarded-For"] = "192.0.2.2";
         Assert.Equal(HttpStatusCode.OK, (await _browser.OrderAsync(server, "sign-in", "ann", "correct horse")).Status);
     }
@@ -72,10 +88,26 @@ public sealed class ProxySignInTests : IDisposable
     [Fact]
     public async Task Settings_that_cannot_be_are_told_at_once()
     {
-        var refused = await Assert.ThrowsAsync<ClusterStartException>(() => SignInServer.StartAsync(
-            _folder, ("SignIn:Register", "maybe"), ("SignIn:Colour", "red"), ("SignIn:Proxy:Header", "X-User"), ("SignIn:Oidc:Authority", "http://login.example"), ("SignIn:Oidc:ClientSecret", "hidden")));
-        string[] faults = ["SignIn:Colour is 'red'; there", "SignIn:Register is 'maybe'; give true", "SignIn:Oidc:Authority is", "SignIn:Oidc:ClientId is missing", "SignIn:Proxy:Header is 'X-User', but"];
+        var refused = await Assert.ThrowsAsync<ClusterStartException>(() =>
+            SignInServer.StartAsync(
+                _folder,
+                ("SignIn:Register", "maybe"),
+                ("SignIn:Colour", "red"),
+                ("SignIn:Proxy:Header", "X-User"),
+                ("SignIn:Oidc:Authority", "http://login.example"),
+                ("SignIn:Oidc:ClientSecret", "hidden")
+            )
+        );
+        string[] faults =
+        [
+            "SignIn:Colour is 'red'; there",
+            "SignIn:Register is 'maybe'; give true",
+            "SignIn:Oidc:Authority is",
+            "SignIn:Oidc:ClientId is missing",
+            "SignIn:Proxy:Header is 'X-User', but",
+        ];
         Assert.Equal(faults.Length, refused.Message.Split('\n').Length);
-        foreach (var (fault, line) in faults.Zip(refused.Message.Split('\n'))) Assert.StartsWith(fault, line, StringComparison.Ordinal);
+        foreach (var (fault, line) in faults.Zip(refused.Message.Split('\n')))
+            Assert.StartsWith(fault, line, StringComparison.Ordinal);
     }
 }

@@ -19,23 +19,35 @@ public sealed class ReleasedCookieTests : IDisposable
     public async Task One_is_valid_until_it_signs_out_or_its_account_is_reset_or_locked(string statement)
     {
         await using var server = await SignInServer.StartAsync(_folder);
-        using (var maker = new Browser()) await maker.OrderAsync(server, "register", "ann", "correct horse");
-        using (var db = server.Get<SampleStore>().Open()) db.Run("DELETE FROM sample_credential"); // As 54aa57a left the account.
+        using (var maker = new Browser())
+            await maker.OrderAsync(server, "register", "ann", "correct horse");
+        using (var db = server.Get<SampleStore>().Open())
+            db.Run("DELETE FROM sample_credential"); // As 54aa57a left the account.
         var issued = DateTimeOffset.UtcNow.AddDays(-3);
         var ticket = new AuthenticationTicket(
-            new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "ann"), new(ClaimTypes.Role, "user")], SignInSetup.Cookie)),
-            new AuthenticationProperties { IssuedUtc = issued, ExpiresUtc = issued.AddDays(14) }, SignInSetup.Cookie);
-        var format = server.Get<IOptionsMonitor<CookieAuthenticationOptions>>().Get(SignInSetup.Cookie).TicketDataFormat;
+            new ClaimsPrincipal(
+                new ClaimsIdentity([new(ClaimTypes.Name, "ann"), new(ClaimTypes.Role, "user")], SignInSetup.Cookie)
+            ),
+            new AuthenticationProperties { IssuedUtc = issued, ExpiresUtc = issued.AddDays(14) },
+            SignInSetup.Cookie
+        );
+        var format = server
+            .Get<IOptionsMonitor<CookieAuthenticationOptions>>()
+            .Get(SignInSetup.Cookie)
+            .TicketDataFormat;
         using var browser = new Browser { Headers = { ["Cookie"] = $"actorcluster={format.Protect(ticket)}" } };
         Assert.Equal("ann user", await browser.MeAsync(server));
 
         if (statement.Length == 0)
         {
-            (await browser.SendAsync(HttpMethod.Post, new Uri(server.Url, "/account/sign-out"), "{}")).EnsureSuccessStatusCode();
+            (
+                await browser.SendAsync(HttpMethod.Post, new Uri(server.Url, "/account/sign-out"), "{}")
+            ).EnsureSuccessStatusCode();
         }
         else
         {
-            using (var db = server.Get<SampleStore>().Open()) db.Run(statement);
+            using (var db = server.Get<SampleStore>().Open())
+                db.Run(statement);
             using var again = new Browser();
             await again.OrderAsync(server, "register", "ann", "another horse");
         }

@@ -16,5 +16,6 @@ public sealed class ReturnPathTests
     [InlineData("/\t/elsewhere.example", "/")]
     [InlineData("https://elsewhere.example", "/")]
     [InlineData("javascript:alert(1)", "/")]
-    public void Only_paths_of_this_server_lead_on(string? wanted, string path) => Assert.Equal(path, ReturnPath.Of(wanted));
+    public void Only_paths_of_this_server_lead_on(string? wanted, string path) =>
+        Assert.Equal(path, ReturnPath.Of(wanted));
 }

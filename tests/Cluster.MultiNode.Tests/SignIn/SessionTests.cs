@@ -26,7 +26,11 @@ public sealed class SessionTests : IAsyncDisposable
     public async Task A_sign_out_ends_one_session_and_a_reset_or_a_lock_all_of_an_account()
     {
         await _cluster.StartAsync();
-        var (phone, laptop, omar) = (await CookieAsync("register", "Nora"), await CookieAsync("sign-in", "Nora"), await CookieAsync("register", "Omar"));
+        var (phone, laptop, omar) = (
+            await CookieAsync("register", "Nora"),
+            await CookieAsync("sign-in", "Nora"),
+            await CookieAsync("register", "Omar")
+        );
         using var onPhone = await ConnectAsync(phone);
         using var onLaptop = await ConnectAsync(laptop);
         using var ofOmar = await ConnectAsync(omar);
@@ -46,7 +50,12 @@ public sealed class SessionTests : IAsyncDisposable
 
     private static async Task<string?> PingAsync(ClientWebSocket socket)
     {
-        await socket.SendAsync("""{"op":"cmd","id":1,"cmd":"ping"}"""u8.ToArray(), WebSocketMessageType.Text, true, default);
+        await socket.SendAsync(
+            """{"op":"cmd","id":1,"cmd":"ping"}"""u8.ToArray(),
+            WebSocketMessageType.Text,
+            true,
+            default
+        );
         return (string?)(await ReceiveAsync(socket))["op"];
     }
 
@@ -77,7 +86,13 @@ public sealed class SessionTests : IAsyncDisposable
 
     private async Task<string> CookieAsync(string action, string name)
     {
-        using var answer = await SendAsync(_cluster[0], HttpMethod.Post, action, null, $$"""{"name":"{{name}}","password":"correct horse"}""");
+        using var answer = await SendAsync(
+            _cluster[0],
+            HttpMethod.Post,
+            action,
+            null,
+            $$"""{"name":"{{name}}","password":"correct horse"}"""
+        );
         return answer.EnsureSuccessStatusCode().Headers.GetValues("Set-Cookie").Single().Split(';')[0];
     }
 
@@ -87,11 +102,19 @@ public sealed class SessionTests : IAsyncDisposable
         return (string?)JsonNode.Parse(await answer.Content.ReadAsStringAsync())!["user"];
     }
 
-    private async Task<HttpResponseMessage> SendAsync(SampleNode node, HttpMethod method, string action, string? cookie, string? json = null)
+    private async Task<HttpResponseMessage> SendAsync(
+        SampleNode node,
+        HttpMethod method,
+        string action,
+        string? cookie,
+        string? json = null
+    )
     {
         using var request = new HttpRequestMessage(method, new Uri(node.Clients, $"/account/{action}"));
-        if (json is not null) request.Content = new StringContent(json, Encoding.UTF8, "application/json");
-        if (cookie is not null) request.Headers.Add("Cookie", cookie);
+        if (json is not null)
+            request.Content = new StringContent(json, Encoding.UTF8, "application/json");
+        if (cookie is not null)
+            request.Headers.Add("Cookie", cookie);
         return await _http.SendAsync(request);
     }
 

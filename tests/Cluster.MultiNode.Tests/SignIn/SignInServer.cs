@@ -27,23 +27,37 @@ internal sealed class SignInServer : IAsyncDisposable
 
     /// <param name="folder">Where the database is, if no setting says otherwise.</param>
     /// <param name="settings">Keys and values.</param>
-    public static Task<SignInServer> StartAsync(TestFolder folder, params (string Key, string Value)[] settings) => StartAsync(folder, TimeProvider.System, settings);
+    public static Task<SignInServer> StartAsync(TestFolder folder, params (string Key, string Value)[] settings) =>
+        StartAsync(folder, TimeProvider.System, settings);
 
     /// <param name="folder">Where the database is, if no setting says otherwise.</param>
     /// <param name="time">By which failures and answers grow old.</param>
     /// <param name="settings">Keys and values.</param>
-    public static async Task<SignInServer> StartAsync(TestFolder folder, TimeProvider time, params (string Key, string Value)[] settings)
+    public static async Task<SignInServer> StartAsync(
+        TestFolder folder,
+        TimeProvider time,
+        params (string Key, string Value)[] settings
+    )
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         builder.Configuration["Cluster:Secret"] = "the secret of the tests";
-        foreach (var (key, value) in settings) builder.Configuration[key] = value;
+        foreach (var (key, value) in settings)
+            builder.Configuration[key] = value;
         builder.Services.AddSingleton(time);
-        var store = StoreLocation.Of(new StoreOptions { Postgres = builder.Configuration["Cluster:Store:Postgres"] ?? "", Sqlite = folder.At("cluster.db") });
+        var store = StoreLocation.Of(
+            new StoreOptions
+            {
+                Postgres = builder.Configuration["Cluster:Store:Postgres"] ?? "",
+                Sqlite = folder.At("cluster.db"),
+            }
+        );
         await StorePreparation.RunAsync(store, SampleStore.Migrations, waits: _ => { });
         builder.Services.AddSignIn(builder.Configuration);
-        builder.Services.AddSingleton(new SampleStore(store)).AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!, SignInSetup.KeyPurpose));
+        builder
+            .Services.AddSingleton(new SampleStore(store))
+            .AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!, SignInSetup.KeyPurpose));
         builder.Services.AddSingleton<IClientSessions, NoConnections>();
         builder.Services.AddOperators();
         var app = builder.Build();
@@ -79,9 +93,13 @@ internal sealed class SignInServer : IAsyncDisposable
 
         public void NotifyProfileChanged(string user) => Changed.Enqueue(user);
 
-        public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) => Task.FromResult(new DisconnectResult(0, []));
+        public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
+            Task.FromResult(new DisconnectResult(0, []));
 
-        public Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default) =>
-            DisconnectUserAsync(user, cancel);
+        public Task<DisconnectResult> DisconnectSessionAsync(
+            string user,
+            string session,
+            CancellationToken cancel = default
+        ) => DisconnectUserAsync(user, cancel);
     }
 }

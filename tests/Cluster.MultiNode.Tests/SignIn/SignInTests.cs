@@ -27,7 +27,8 @@ public sealed class SignInTests : IDisposable
         await using var second = await SignInServer.StartAsync(_folder);
         Assert.Equal("nobody", await _browser.MeAsync(second));
         Assert.Equal(HttpStatusCode.OK, (await _browser.OrderAsync(first, "register", "Ann", Password)).Status);
-        foreach (var part in (string[])["httponly", "samesite=lax"]) Assert.Contains(part, _browser.LastCookie, StringComparison.OrdinalIgnoreCase);
+        foreach (var part in (string[])["httponly", "samesite=lax"])
+            Assert.Contains(part, _browser.LastCookie, StringComparison.OrdinalIgnoreCase);
         Assert.Equal("Ann user", await _browser.MeAsync(second));
 
         using var signOut = await _browser.SendAsync(HttpMethod.Post, new Uri(second.Url, "/account/sign-out"), "{}");
@@ -41,11 +42,16 @@ public sealed class SignInTests : IDisposable
     {
         var servers = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => SignInServer.StartAsync(_folder)));
         var browsers = servers.Select(_ => new Browser()).ToArray();
-        await Task.WhenAll(servers.Select((server, i) => browsers[i].OrderAsync(server, "register", $"user {"abcd"[i]}", Password)));
+        await Task.WhenAll(
+            servers.Select((server, i) => browsers[i].OrderAsync(server, "register", $"user {"abcd"[i]}", Password))
+        );
         for (var i = 0; i < servers.Length; i++)
-            foreach (var server in servers) Assert.Equal($"user {"abcd"[i]} user", await browsers[i].MeAsync(server));
-        foreach (var browser in browsers) browser.Dispose();
-        foreach (var server in servers) await server.DisposeAsync();
+            foreach (var server in servers)
+                Assert.Equal($"user {"abcd"[i]} user", await browsers[i].MeAsync(server));
+        foreach (var browser in browsers)
+            browser.Dispose();
+        foreach (var server in servers)
+            await server.DisposeAsync();
     }
 
     [Fact]
@@ -56,19 +62,31 @@ public sealed class SignInTests : IDisposable
         var code = first.Code;
         Assert.Equal(code, second.Code);
         Assert.Equal(HttpStatusCode.Forbidden, (await _browser.OrderAsync(first, "register", "ann", Password)).Status);
-        Assert.Equal(HttpStatusCode.Forbidden, (await _browser.OrderAsync(first, "register", "ann", Password, ",\"code\":\"ABCD\"")).Status);
-        Assert.Equal(HttpStatusCode.OK, (await _browser.OrderAsync(first, "register", "ann", Password, $",\"code\":\"{code}\"")).Status);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await _browser.OrderAsync(first, "register", "ann", Password, ",\"code\":\"ABCD\"")).Status
+        );
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await _browser.OrderAsync(first, "register", "ann", Password, $",\"code\":\"{code}\"")).Status
+        );
         Assert.Equal("ann user admin", await _browser.MeAsync(second));
         Assert.Null(second.Code);
 
         using var other = new Browser();
-        Assert.Equal(HttpStatusCode.Forbidden, (await other.OrderAsync(second, "register", "bob", Password, $",\"code\":\"{code}\"")).Status);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await other.OrderAsync(second, "register", "bob", Password, $",\"code\":\"{code}\"")).Status
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, (await other.OrderAsync(second, "users", "bob", Password)).Status);
         Assert.Equal(HttpStatusCode.OK, (await _browser.OrderAsync(second, "users", "bob", Password)).Status);
         Assert.Equal("ann user admin", await _browser.MeAsync(first));
         Assert.Equal(HttpStatusCode.OK, (await other.OrderAsync(first, "sign-in", "bob", Password)).Status);
         Assert.Equal(HttpStatusCode.Forbidden, (await other.OrderAsync(first, "users", "carl", Password)).Status);
-        Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Forbidden), (await OperatorsAsync(_browser, first), await OperatorsAsync(other, first)));
+        Assert.Equal(
+            (HttpStatusCode.OK, HttpStatusCode.Forbidden),
+            (await OperatorsAsync(_browser, first), await OperatorsAsync(other, first))
+        );
     }
 
     [Fact]
@@ -88,7 +106,10 @@ public sealed class SignInTests : IDisposable
         await using var server = await SignInServer.StartAsync(_folder);
         await _browser.OrderAsync(server, "register", "Bob", Password);
         var (status, answer) = await _browser.OrderAsync(server, "register", "B0b", Password);
-        Assert.Equal((HttpStatusCode.Conflict, "'B0b' is taken, or looks like a name that is. Choose another one."), (status, answer!["reason"]!.GetValue<string>()));
+        Assert.Equal(
+            (HttpStatusCode.Conflict, "'B0b' is taken, or looks like a name that is. Choose another one."),
+            (status, answer!["reason"]!.GetValue<string>())
+        );
     }
 
     [Fact]
@@ -101,9 +122,15 @@ public sealed class SignInTests : IDisposable
             for (var i = 0; i < Throttle.NameFailuresMax; i++)
             {
                 var (status, answer) = await _browser.OrderAsync(server, "sign-in", name, "wrong horse");
-                Assert.Equal((HttpStatusCode.Unauthorized, "No account has this name and this password."), (status, answer!["reason"]!.GetValue<string>()));
+                Assert.Equal(
+                    (HttpStatusCode.Unauthorized, "No account has this name and this password."),
+                    (status, answer!["reason"]!.GetValue<string>())
+                );
             }
-            Assert.Equal(HttpStatusCode.TooManyRequests, (await _browser.OrderAsync(server, "sign-in", name, Password)).Status);
+            Assert.Equal(
+                HttpStatusCode.TooManyRequests,
+                (await _browser.OrderAsync(server, "sign-in", name, Password)).Status
+            );
         }
     }
 
@@ -113,29 +140,71 @@ public sealed class SignInTests : IDisposable
     [InlineData("""{"name":"ann","password":"short"}""", "application/json", "", "", 400)]
     [InlineData("""{"name":"ann","password":"correct horse","role":"admin"}""", "application/json", "", "", 400)]
     [InlineData("""{"name":"ann","password":"correct horse"}""", "text/plain", "", "", 415)]
-    [InlineData("""{"name":"ann","password":"correct horse"}""", "application/json", "https://elsewhere.example", "", 403)]
-    [InlineData("""{"name":"ann","password":"correct horse"}""", "application/json", "http://chat.example", "chat.example", 400)] // Plain HTTP.
-    [InlineData("""{"name":"ann","password":"correct horse"}""", "application/json", "https://chat.example", "chat.example", 200)] // A proxy ended HTTPS.
+    [InlineData(
+        """{"name":"ann","password":"correct horse"}""",
+        "application/json",
+        "https://elsewhere.example",
+        "",
+        403
+    )]
+    [InlineData(
+        """{"name":"ann","password":"correct horse"}""",
+        "application/json",
+        "http://chat.example",
+        "chat.example",
+        400
+    )] // Plain HTTP.
+    [InlineData(
+        """{"name":"ann","password":"correct horse"}""",
+        "application/json",
+        "https://chat.example",
+        "chat.example",
+        200
+    )] // A proxy ended HTTPS.
     [InlineData("long", "application/json", "", "", 413)]
-    public async Task Bad_requests_are_refused_with_a_sentence(string body, string type, string origin, string host, int status)
+    public async Task Bad_requests_are_refused_with_a_sentence(
+        string body,
+        string type,
+        string origin,
+        string host,
+        int status
+    )
     {
         await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Register", "true"));
-        if (origin.Length > 0) _browser.Headers["Origin"] = origin;
-        if (host.Length > 0) _browser.Headers["Host"] = host;
-        if (body == "long") body = $$"""{"name":"ann","password":"{{new string('x', 4096)}}"}""";
-        using var answer = await _browser.SendAsync(HttpMethod.Post, new Uri(server.Url, "/account/register"), body, type);
+        if (origin.Length > 0)
+            _browser.Headers["Origin"] = origin;
+        if (host.Length > 0)
+            _browser.Headers["Host"] = host;
+        if (body == "long")
+            body = $$"""{"name":"ann","password":"{{new string('x', 4096)}}"}""";
+        using var answer = await _browser.SendAsync(
+            HttpMethod.Post,
+            new Uri(server.Url, "/account/register"),
+            body,
+            type
+        );
         Assert.Equal(status, (int)answer.StatusCode);
-        if (status != 200) Assert.Contains("\"reason\":\"", await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        if (status != 200)
+            Assert.Contains(
+                "\"reason\":\"",
+                await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
+                StringComparison.Ordinal
+            );
     }
 
     [Fact]
     public async Task Cookies_outlive_a_change_of_the_clusters_secret()
     {
-        await using (var before = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "old"))) await _browser.OrderAsync(before, "register", "ann", Password);
-        await using (var both = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "new,old"))) Assert.Equal("ann user", await _browser.MeAsync(both));
+        await using (var before = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "old")))
+            await _browser.OrderAsync(before, "register", "ann", Password);
+        await using (var both = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "new,old")))
+            Assert.Equal("ann user", await _browser.MeAsync(both));
         await using var after = await SignInServer.StartAsync(_folder, ("Cluster:Secret", "new"));
         Assert.Equal("ann user", await _browser.MeAsync(after));
-        using var stored = new StreamReader(new FileStream(_folder.At("cluster.db"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite), Encoding.UTF8);
+        using var stored = new StreamReader(
+            new FileStream(_folder.At("cluster.db"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite),
+            Encoding.UTF8
+        );
         Assert.DoesNotContain("masterKey", await stored.ReadToEndAsync(), StringComparison.Ordinal);
     }
 
@@ -146,10 +215,21 @@ public sealed class SignInTests : IDisposable
     [InlineData("localhost", "")]
     public async Task Nodes_with_names_below_one_domain_share_the_cookie(string host, string domain)
     {
-        await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Domain", "chat.example"), ("SignIn:Register", "true"));
+        await using var server = await SignInServer.StartAsync(
+            _folder,
+            ("SignIn:Domain", "chat.example"),
+            ("SignIn:Register", "true")
+        );
         (_browser.Headers["Host"], _browser.Headers["Origin"]) = (host, $"https://{host}");
         await _browser.OrderAsync(server, "register", "ann", Password);
-        Assert.Equal(domain, _browser.LastCookie.Split("; ").FirstOrDefault(part => part.StartsWith("domain=", StringComparison.Ordinal))?[7..] ?? "");
+        Assert.Equal(
+            domain,
+            _browser
+                .LastCookie.Split("; ")
+                .FirstOrDefault(part => part.StartsWith("domain=", StringComparison.Ordinal))
+                ?[7..]
+                ?? ""
+        );
     }
 
     [Theory] // the page's origin | what a proxy adds | whether the cookie is for HTTPS only
@@ -157,11 +237,16 @@ public sealed class SignInTests : IDisposable
     [InlineData("http://[::1]:8080", "", false)]
     [InlineData("http://localhost", "X-Forwarded-For", true)]
     [InlineData("https://chat.example", "", true)]
-    public async Task Only_on_the_servers_own_machine_cookies_go_over_plain_http(string origin, string added, bool isSecure)
+    public async Task Only_on_the_servers_own_machine_cookies_go_over_plain_http(
+        string origin,
+        string added,
+        bool isSecure
+    )
     {
         await using var server = await SignInServer.StartAsync(_folder, ("SignIn:Register", "true"));
         (_browser.Headers["Host"], _browser.Headers["Origin"]) = (new Uri(origin).Authority, origin);
-        if (added.Length > 0) _browser.Headers[added] = "192.0.2.1";
+        if (added.Length > 0)
+            _browser.Headers[added] = "192.0.2.1";
         Assert.Equal(HttpStatusCode.OK, (await _browser.OrderAsync(server, "register", "ann", Password)).Status);
         Assert.Equal(isSecure, _browser.LastCookie.Contains("; secure", StringComparison.OrdinalIgnoreCase));
     }
@@ -178,7 +263,8 @@ public sealed class SignInTests : IDisposable
         time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
-        using (var db = new SampleStore(StoreLocation.OfFile(_folder.At("cluster.db"))).Open()) Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
+        using (var db = new SampleStore(StoreLocation.OfFile(_folder.At("cluster.db"))).Open())
+            Assert.Equal(1, db.Run("DELETE FROM sample_first_admin"));
         time.Advance(FirstAdminWatch.AgeMax);
         Assert.False(await OffersCodeAsync());
 
@@ -186,7 +272,10 @@ public sealed class SignInTests : IDisposable
         {
             using var visitor = new Browser();
             using var answer = await visitor.SendAsync(HttpMethod.Get, new Uri(asked.Url, "/account/me"));
-            return (await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)).Contains("\"code\"", StringComparison.Ordinal);
+            return (await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)).Contains(
+                "\"code\"",
+                StringComparison.Ordinal
+            );
         }
     }
 

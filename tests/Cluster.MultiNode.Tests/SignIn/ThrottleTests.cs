@@ -21,7 +21,10 @@ public sealed class ThrottleTests
             _clock.Advance(TimeSpan.FromSeconds(5));
         }
         Assert.Equal(TimeSpan.FromSeconds(35), _throttle.WaitOf("here", "ann"));
-        Assert.Equal((TimeSpan.Zero, TimeSpan.Zero), (_throttle.WaitOf("here", "bob"), _throttle.WaitOf("there", "ann")));
+        Assert.Equal(
+            (TimeSpan.Zero, TimeSpan.Zero),
+            (_throttle.WaitOf("here", "bob"), _throttle.WaitOf("there", "ann"))
+        );
         _clock.Advance(TimeSpan.FromSeconds(35));
         Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here", "ann"));
         _throttle.Fail("here", "ann");
@@ -36,18 +39,29 @@ public sealed class ThrottleTests
             Assert.Equal(TimeSpan.Zero, _throttle.WaitOf("here"));
             _throttle.Fail("here", $"name {i}");
         }
-        Assert.Equal((Throttle.Window, Throttle.Window, TimeSpan.Zero), (_throttle.WaitOf("here"), _throttle.WaitOf("here", "ann"), _throttle.WaitOf("there", "ann")));
+        Assert.Equal(
+            (Throttle.Window, Throttle.Window, TimeSpan.Zero),
+            (_throttle.WaitOf("here"), _throttle.WaitOf("here", "ann"), _throttle.WaitOf("there", "ann"))
+        );
     }
 
     [Fact]
     public void Its_memory_is_bounded_and_the_oldest_goes_first()
     {
         foreach (var name in (string[])["first", "second"])
-            for (var i = 0; i < Throttle.NameFailuresMax; i++) _throttle.Fail("here", name);
-        for (var i = 3; i < Throttle.CountsMax; i++) _throttle.Fail($"elsewhere {i}"); // With the count of the first source, there is room for all.
-        Assert.Equal((Throttle.Window, Throttle.Window), (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second")));
+            for (var i = 0; i < Throttle.NameFailuresMax; i++)
+                _throttle.Fail("here", name);
+        for (var i = 3; i < Throttle.CountsMax; i++)
+            _throttle.Fail($"elsewhere {i}"); // With the count of the first source, there is room for all.
+        Assert.Equal(
+            (Throttle.Window, Throttle.Window),
+            (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second"))
+        );
         _throttle.Fail("one more");
         _throttle.Fail("another one");
-        Assert.Equal((TimeSpan.Zero, Throttle.Window), (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second")));
+        Assert.Equal(
+            (TimeSpan.Zero, Throttle.Window),
+            (_throttle.WaitOf("here", "first"), _throttle.WaitOf("here", "second"))
+        );
     }
 }

@@ -18,7 +18,11 @@ internal sealed class FakeClient : IInvocationBinder, IDuplexPipe
     public FakeClient(string id, string? user, IHubProtocol protocol, HubLifetimeManager<TestHub> hub)
     {
         _hub = hub;
-        Connection = new HubConnectionContext(new DefaultConnectionContext(id, this, this), new(), NullLoggerFactory.Instance)
+        Connection = new HubConnectionContext(
+            new DefaultConnectionContext(id, this, this),
+            new(),
+            NullLoggerFactory.Instance
+        )
         {
             Protocol = protocol,
             UserIdentifier = user,
@@ -38,7 +42,8 @@ internal sealed class FakeClient : IInvocationBinder, IDuplexPipe
             var buffer = (await _toClient.Reader.ReadAsync().AsTask().WaitAsync(Patience)).Buffer;
             var isWhole = Connection.Protocol.TryParseMessage(ref buffer, this, out var message);
             _toClient.Reader.AdvanceTo(buffer.Start, isWhole ? buffer.Start : buffer.End);
-            if (isWhole) return message!;
+            if (isWhole)
+                return message!;
         }
     }
 
@@ -46,7 +51,8 @@ internal sealed class FakeClient : IInvocationBinder, IDuplexPipe
     public async Task<List<string>> ReadAsync()
     {
         List<string> texts = [];
-        while (Assert.IsType<InvocationMessage>(await NextAsync()) is { Target: not "End" } message) texts.Add((string)message.Arguments[0]!);
+        while (Assert.IsType<InvocationMessage>(await NextAsync()) is { Target: not "End" } message)
+            texts.Add((string)message.Arguments[0]!);
         return texts;
     }
 
@@ -61,9 +67,11 @@ internal sealed class FakeClient : IInvocationBinder, IDuplexPipe
 
     public Task DisconnectAsync() => _hub.OnDisconnectedAsync(Connection);
 
-    public IReadOnlyList<Type> GetParameterTypes(string methodName) => methodName is "End" or "Ask" ? [] : [typeof(string)];
+    public IReadOnlyList<Type> GetParameterTypes(string methodName) =>
+        methodName is "End" or "Ask" ? [] : [typeof(string)];
 
-    public Type GetReturnType(string invocationId) => _hub.TryGetReturnType(invocationId, out var type) ? type : typeof(object);
+    public Type GetReturnType(string invocationId) =>
+        _hub.TryGetReturnType(invocationId, out var type) ? type : typeof(object);
 
     public Type GetStreamItemType(string streamId) => typeof(object);
 }

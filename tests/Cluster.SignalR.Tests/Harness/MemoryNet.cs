@@ -25,7 +25,8 @@ internal sealed class MemoryNet : TimeProvider
     public static async Task<MemoryNet> StartAsync(int nodes = 3, Action<ClusterBackplaneOptions>? options = null)
     {
         var net = new MemoryNet { Options = options ?? (_ => { }) };
-        for (var i = 0; i < nodes; i++) await net.AddAsync();
+        for (var i = 0; i < nodes; i++)
+            await net.AddAsync();
         return net;
     }
 
@@ -52,16 +53,22 @@ internal sealed class MemoryNet : TimeProvider
     {
         var options = new ClusterBackplaneOptions();
         Options(options);
-        var backplane = new Backplane(new OptionsWrapper<ClusterBackplaneOptions>(options), NullLoggerFactory.Instance, this);
+        var backplane = new Backplane(
+            new OptionsWrapper<ClusterBackplaneOptions>(options),
+            NullLoggerFactory.Instance,
+            this
+        );
         var hubs = new ServiceCollection().AddLogging().AddSingleton(backplane).AddSignalR().AddClusterBackplane();
-        if (hasMessagePack) hubs.AddMessagePackProtocol();
+        if (hasMessagePack)
+            hubs.AddMessagePackProtocol();
         _nodes.Add(new MemoryNode(100 + _nodes.Count, backplane, hubs.Services.BuildServiceProvider()));
         return _nodes[^1];
     }
 
     public void Cut(MemoryNode node)
     {
-        foreach (var other in _nodes) _cuts[(node.Uid, other.Uid)] = _cuts[(other.Uid, node.Uid)] = true;
+        foreach (var other in _nodes)
+            _cuts[(node.Uid, other.Uid)] = _cuts[(other.Uid, node.Uid)] = true;
     }
 
     public void CutOneWay(MemoryNode from, MemoryNode to) => _cuts[(from.Uid, to.Uid)] = true;
@@ -75,7 +82,8 @@ internal sealed class MemoryNet : TimeProvider
     public void Remove(MemoryNode node)
     {
         Cut(node);
-        foreach (var other in _nodes) other.Backplane.RemovePeer(node.Uid);
+        foreach (var other in _nodes)
+            other.Backplane.RemovePeer(node.Uid);
     }
 
     public Task PassAsync(TimeSpan time)
@@ -85,28 +93,38 @@ internal sealed class MemoryNet : TimeProvider
     }
 
     /// <summary>Ticks until all links that are not cut hold a lease, and have nothing on its way.</summary>
-    public Task SettleAsync() => Eventually.IsAsync("all links are idle", () =>
-    {
-        _nodes.ForEach(node => node.Backplane.Tick());
-        return _nodes.All(IsIdle);
-    }, () => "one that is not");
+    public Task SettleAsync() =>
+        Eventually.IsAsync(
+            "all links are idle",
+            () =>
+            {
+                _nodes.ForEach(node => node.Backplane.Tick());
+                return _nodes.All(IsIdle);
+            },
+            () => "one that is not"
+        );
 
     private bool IsIdle(MemoryNode node)
     {
         var context = node.Backplane.Node;
         lock (context.Gate)
         {
-            return node.Backplane.Mesh.Peers.All(peer => _cuts.ContainsKey((node.Uid, peer.Uid)) || _cuts.ContainsKey((peer.Uid, node.Uid))
-                || (peer.Link.HasLease(context.Now) && peer.Link is { Backlog: 0, IsSuspended: false }));
+            return node.Backplane.Mesh.Peers.All(peer =>
+                _cuts.ContainsKey((node.Uid, peer.Uid))
+                || _cuts.ContainsKey((peer.Uid, node.Uid))
+                || (peer.Link.HasLease(context.Now) && peer.Link is { Backlog: 0, IsSuspended: false })
+            );
         }
     }
 
-    public void Link(MemoryNode from, MemoryNode to) => from.Backplane.AddPeer(from.Uid, to.Uid, $"node{to.Uid}", frame =>
-    {
-        if (_cuts.ContainsKey((from.Uid, to.Uid))) return;
-        Interlocked.Add(ref to.BytesReceived, frame.Data.Length);
-        to.Backplane.Receive(frame);
-    });
+    public void Link(MemoryNode from, MemoryNode to) =>
+        from.Backplane.AddPeer(from.Uid, to.Uid, $"node{to.Uid}", frame =>
+        {
+            if (_cuts.ContainsKey((from.Uid, to.Uid)))
+                return;
+            Interlocked.Add(ref to.BytesReceived, frame.Data.Length);
+            to.Backplane.Receive(frame);
+        });
 }
 
 internal sealed class MemoryNode(long uid, Backplane backplane, IServiceProvider services)
@@ -124,11 +142,17 @@ internal sealed class MemoryNode(long uid, Backplane backplane, IServiceProvider
     public T Get<T>()
         where T : notnull => services.GetRequiredService<T>();
 
-    public async Task<FakeClient> ConnectAsync(string id, string? user = null, string protocol = "json", params string[] groups)
+    public async Task<FakeClient> ConnectAsync(
+        string id,
+        string? user = null,
+        string protocol = "json",
+        params string[] groups
+    )
     {
         var client = new FakeClient(id, user, Get<IHubProtocolResolver>().GetProtocol(protocol, null)!, Hub);
         await Hub.OnConnectedAsync(client.Connection);
-        foreach (var group in groups) await Hub.AddToGroupAsync(id, group);
+        foreach (var group in groups)
+            await Hub.AddToGroupAsync(id, group);
         return client;
     }
 }

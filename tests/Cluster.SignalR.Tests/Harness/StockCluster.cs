@@ -28,7 +28,8 @@ public sealed class StockCluster : IAsyncLifetime
         await AddAsync();
         await AddAsync();
         await AddAsync(hasBackplane: false);
-        foreach (var node in Nodes.Take(2)) await node.Get<IHubDirectory<TestHub>>().CountConnectionsAsync();
+        foreach (var node in Nodes.Take(2))
+            await node.Get<IHubDirectory<TestHub>>().CountConnectionsAsync();
     }
 
     public async ValueTask DisposeAsync() => await Task.WhenAll(Nodes.Select(node => node.DisposeAsync().AsTask()));
@@ -51,17 +52,29 @@ internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
-        if (hasBackplane) builder.Services.AddSingleton<IUserIdProvider>(this).AddSignalR().AddMessagePackProtocol().AddClusterBackplane();
+        if (hasBackplane)
+            builder
+                .Services.AddSingleton<IUserIdProvider>(this)
+                .AddSignalR()
+                .AddMessagePackProtocol()
+                .AddClusterBackplane();
         builder.Services.AddAkka("shop", akka =>
         {
             akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
                 .AddHocon("akka.stdout-loglevel = OFF", HoconAddMode.Prepend)
                 .WithRemoting("127.0.0.1", port, "127.0.0.1", Link.Port)
-                .WithClustering(new ClusterOptions { SeedNodes = joins ? [$"akka.tcp://shop@127.0.0.1:{(seed ?? this).Link.Port}"] : [] });
-            if (hasBackplane) akka.WithClusterBackplane();
+                .WithClustering(
+                    new ClusterOptions
+                    {
+                        SeedNodes = joins ? [$"akka.tcp://shop@127.0.0.1:{(seed ?? this).Link.Port}"] : [],
+                    }
+                );
+            if (hasBackplane)
+                akka.WithClusterBackplane();
         });
         App = builder.Build();
-        if (hasBackplane) App.MapHub<TestHub>("/hub", options => options.AllowStatefulReconnects = true);
+        if (hasBackplane)
+            App.MapHub<TestHub>("/hub", options => options.AllowStatefulReconnects = true);
     }
 
     public WebApplication App { get; }
@@ -78,11 +91,21 @@ internal sealed class StockNode : IAsyncDisposable, IUserIdProvider
     public string? GetUserId(HubConnectionContext connection) => connection.GetHttpContext()!.Request.Query["user"];
 
     public async Task<RealClient> ConnectAsync(
-        string user, string group, HttpTransportType transport = HttpTransportType.WebSockets, string protocol = "json", TcpRelay? resumingVia = null)
+        string user,
+        string group,
+        HttpTransportType transport = HttpTransportType.WebSockets,
+        string protocol = "json",
+        TcpRelay? resumingVia = null
+    )
     {
-        var builder = new HubConnectionBuilder().WithUrl($"http://127.0.0.1:{resumingVia?.Port ?? Port}/hub?user={user}", transport);
-        if (protocol == "messagepack") builder.AddMessagePackProtocol();
-        if (resumingVia is not null) builder.WithStatefulReconnect();
+        var builder = new HubConnectionBuilder().WithUrl(
+            $"http://127.0.0.1:{resumingVia?.Port ?? Port}/hub?user={user}",
+            transport
+        );
+        if (protocol == "messagepack")
+            builder.AddMessagePackProtocol();
+        if (resumingVia is not null)
+            builder.WithStatefulReconnect();
         var client = new RealClient(builder.Build());
         await client.Hub.StartAsync();
         await client.Hub.InvokeAsync("Join", group);
@@ -106,7 +129,10 @@ internal sealed class RealClient : IAsyncDisposable
     public RealClient(HubConnection hub)
     {
         Hub = hub;
-        hub.On("Said", (string text) => { _heard.Writer.TryWrite(text); });
+        hub.On("Said", (string text) =>
+        {
+            _heard.Writer.TryWrite(text);
+        });
         hub.On("Ask", (string item) => new Order { Item = item, Count = 3 });
         hub.Closed += cause => Task.FromResult(_closed.TrySetResult(cause));
     }
@@ -118,7 +144,8 @@ internal sealed class RealClient : IAsyncDisposable
     public async Task<List<string>> HearAsync(int count)
     {
         List<string> texts = [];
-        while (texts.Count < count) texts.Add(await _heard.Reader.ReadAsync().AsTask().WaitAsync(FakeClient.Patience));
+        while (texts.Count < count)
+            texts.Add(await _heard.Reader.ReadAsync().AsTask().WaitAsync(FakeClient.Patience));
         return texts;
     }
 

@@ -13,7 +13,8 @@ public sealed class TestHub(IHubDirectory<TestHub> directory) : Hub
 
     public Task Whisper(string user, string text) => Clients.User(user).SendAsync("Said", text);
 
-    public Task<Order> Ask(string connection) => Clients.Client(connection).InvokeAsync<Order>("Ask", "tea", Context.ConnectionAborted);
+    public Task<Order> Ask(string connection) =>
+        Clients.Client(connection).InvokeAsync<Order>("Ask", "tea", Context.ConnectionAborted);
 
     public async Task SayAndHangUp(string group, string text)
     {
@@ -23,7 +24,8 @@ public sealed class TestHub(IHubDirectory<TestHub> directory) : Hub
 
     public override async Task OnDisconnectedAsync(Exception? exception)
     {
-        if (Context.UserIdentifier is { } user && !await directory.IsOnlineAsync(user)) await Say($"friends of {user}", $"{user} is offline");
+        if (Context.UserIdentifier is { } user && !await directory.IsOnlineAsync(user))
+            await Say($"friends of {user}", $"{user} is offline");
     }
 }
 

@@ -14,7 +14,11 @@ public sealed class ClientResultTests
         var net = await MemoryNet.StartAsync();
         var ann = await net[0].ConnectAsync("a", protocol: protocol);
 
-        var (order, nothing, failed) = (AskAsync<Order>(net[caller]), AskAsync<string?>(net[caller]), AskAsync<int>(net[caller]));
+        var (order, nothing, failed) = (
+            AskAsync<Order>(net[caller]),
+            AskAsync<string?>(net[caller]),
+            AskAsync<int>(net[caller])
+        );
         await ann.AnswerAsync(id => CompletionMessage.WithResult(id, new Order { Item = "tea", Count = 3 }));
         await ann.AnswerAsync(id => CompletionMessage.WithResult(id, null));
         await ann.AnswerAsync(id => CompletionMessage.WithError(id, "Sold out."));
@@ -49,7 +53,9 @@ public sealed class ClientResultTests
         var id = Assert.IsType<InvocationMessage>(await ann.NextAsync()).InvocationId!;
         var second = AskAsync<int>(net[2]);
         await ann.AnswerAsync(other => CompletionMessage.WithResult(other, 22));
-        await Assert.ThrowsAsync<InvalidOperationException>(() => net[0].Hub.SetConnectionResultAsync("b", CompletionMessage.WithResult(id, 99)));
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            net[0].Hub.SetConnectionResultAsync("b", CompletionMessage.WithResult(id, 99))
+        );
         await net[0].Hub.SetConnectionResultAsync("a", CompletionMessage.WithResult(id, 11));
 
         Assert.Equal((11, 22), (await first, await second));
@@ -58,7 +64,11 @@ public sealed class ClientResultTests
     [Theory]
     [InlineData(0, typeof(IOException), "Connection 'a' disconnected.")]
     [InlineData(1, typeof(HubException), "Connection disconnected.")]
-    public async Task A_client_that_goes_fails_the_call_as_with_the_Redis_backplane(int caller, Type type, string message)
+    public async Task A_client_that_goes_fails_the_call_as_with_the_Redis_backplane(
+        int caller,
+        Type type,
+        string message
+    )
     {
         var net = await MemoryNet.StartAsync();
         var ann = await net[0].ConnectAsync("a");
@@ -83,7 +93,10 @@ public sealed class ClientResultTests
 
         await cancel.CancelAsync();
 
-        Assert.Equal("Invocation canceled by the server.", (await Assert.ThrowsAsync<HubException>(() => asked)).Message);
+        Assert.Equal(
+            "Invocation canceled by the server.",
+            (await Assert.ThrowsAsync<HubException>(() => asked)).Message
+        );
         await net.SettleAsync();
         Assert.False(net[0].Hub.TryGetReturnType(id, out _));
         await net[0].Hub.SetConnectionResultAsync("a", CompletionMessage.WithResult(id, 1));
@@ -98,7 +111,10 @@ public sealed class ClientResultTests
 
         Assert.True(net[0].Hub.AddToGroupAsync("a", "red").IsCompletedSuccessfully);
         Assert.True(net[0].Directory.CloseConnectionAsync("a").IsCompletedSuccessfully);
-        Assert.Equal("Connection 'a' does not exist.", (await Assert.ThrowsAsync<IOException>(() => AskAsync<int>(net[0]))).Message);
+        Assert.Equal(
+            "Connection 'a' does not exist.",
+            (await Assert.ThrowsAsync<IOException>(() => AskAsync<int>(net[0]))).Message
+        );
     }
 
     [Fact]
@@ -125,16 +141,26 @@ public sealed class ClientResultTests
         var net = await MemoryNet.StartAsync();
         await net[2].ConnectAsync("a");
         net.Cut(net[2]);
-        Task[] calls = [AskAsync<int>(net[0]), net[0].Hub.AddToGroupAsync("a", "red"), net[0].Directory.CloseConnectionAsync("a")];
+        Task[] calls =
+        [
+            AskAsync<int>(net[0]),
+            net[0].Hub.AddToGroupAsync("a", "red"),
+            net[0].Directory.CloseConnectionAsync("a"),
+        ];
 
         await net.PassAsync(TimeSpan.FromSeconds(29));
         Assert.DoesNotContain(calls, call => call.IsCompleted);
         await net.PassAsync(TimeSpan.FromSeconds(2));
 
         foreach (var call in calls)
-            Assert.Contains("node102, which does not answer", (await Assert.ThrowsAsync<IOException>(() => call.WaitAsync(FakeClient.Patience))).Message);
+            Assert.Contains(
+                "node102, which does not answer",
+                (await Assert.ThrowsAsync<IOException>(() => call.WaitAsync(FakeClient.Patience))).Message
+            );
     }
 
     private static Task<T> AskAsync<T>(MemoryNode node, CancellationToken cancel = default) =>
-        node.Hub.InvokeConnectionAsync<T>("a", "Ask", [], cancel).WaitAsync(FakeClient.Patience, CancellationToken.None);
+        node
+            .Hub.InvokeConnectionAsync<T>("a", "Ask", [], cancel)
+            .WaitAsync(FakeClient.Patience, CancellationToken.None);
 }

@@ -47,11 +47,14 @@ public sealed class DirectoryTests
         await ann.DisconnectAsync();
         await net[0].Directory.CloseConnectionAsync("b");
 
-        while (seen.Count < 6) seen.Add(await NextAsync());
+        while (seen.Count < 6)
+            seen.Add(await NextAsync());
         Assert.Equal(expected, string.Join(' ', seen));
 
         async Task<string> NextAsync() =>
-            await changes.MoveNextAsync() ? $"{(changes.Current.HasJoined ? '+' : '-')}{changes.Current.Client.ConnectionId}" : "end";
+            await changes.MoveNextAsync()
+                ? $"{(changes.Current.HasJoined ? '+' : '-')}{changes.Current.Client.ConnectionId}"
+                : "end";
     }
 
     [Fact]
@@ -68,7 +71,8 @@ public sealed class DirectoryTests
             await net[0].Hub.AddToGroupAsync("a", "red");
         }
 
-        for (var i = 0; i < Watchers.BacklogMax; i++) Assert.True(await changes.MoveNextAsync());
+        for (var i = 0; i < Watchers.BacklogMax; i++)
+            Assert.True(await changes.MoveNextAsync());
         await Assert.ThrowsAsync<IOException>(() => changes.MoveNextAsync().AsTask());
     }
 
@@ -76,7 +80,11 @@ public sealed class DirectoryTests
     public async Task A_user_is_closed_on_all_nodes_after_the_last_message()
     {
         var net = await MemoryNet.StartAsync();
-        FakeClient[] ann = [await net[0].ConnectAsync("a", "ann"), await net[1].ConnectAsync("b", "ann", "messagepack")];
+        FakeClient[] ann =
+        [
+            await net[0].ConnectAsync("a", "ann"),
+            await net[1].ConnectAsync("b", "ann", "messagepack"),
+        ];
         await net[1].ConnectAsync("c", "bob");
 
         await net[0].Hub.SendUserAsync("ann", "End", []);
@@ -88,7 +96,11 @@ public sealed class DirectoryTests
             Assert.Empty(await client.ReadAsync());
             var close = Assert.IsType<CloseMessage>(await client.NextAsync());
             Assert.Equal(("Banned.", false), (close.Error, close.AllowReconnect));
-            await Eventually.IsAsync("it is aborted", () => client.Connection.ConnectionAborted.IsCancellationRequested, () => "open");
+            await Eventually.IsAsync(
+                "it is aborted",
+                () => client.Connection.ConnectionAborted.IsCancellationRequested,
+                () => "open"
+            );
         }
     }
 
@@ -98,7 +110,10 @@ public sealed class DirectoryTests
         var node = (await MemoryNet.StartAsync())[0];
         var eve = new FakeClient("e", "eve", new JsonHubProtocol(), node.Hub);
         await node.Hub.OnConnectedAsync(eve.Connection);
-        var (aborting, asked) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        var (aborting, asked) = (
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously),
+            new TaskCompletionSource()
+        );
         eve.Connection.ConnectionAborted.Register(() =>
         {
             aborting.SetResult();
@@ -114,9 +129,12 @@ public sealed class DirectoryTests
         Assert.False(isOnline);
     }
 
-    private static async Task<string> DescribeAsync(IHubDirectory<TestHub> directory, string? group) => string.Join("; ",
-        string.Join(' ', (await directory.ConnectionsAsync(group)).Select(client => client.ConnectionId).Order()),
-        await directory.CountConnectionsAsync(group),
-        string.Join(' ', await directory.UsersAsync(group)),
-        await directory.CountUsersAsync(group));
+    private static async Task<string> DescribeAsync(IHubDirectory<TestHub> directory, string? group) =>
+        string.Join(
+            "; ",
+            string.Join(' ', (await directory.ConnectionsAsync(group)).Select(client => client.ConnectionId).Order()),
+            await directory.CountConnectionsAsync(group),
+            string.Join(' ', await directory.UsersAsync(group)),
+            await directory.CountUsersAsync(group)
+        );
 }

@@ -29,12 +29,16 @@ public sealed class FailureTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_node_that_is_unreachable_for_long_has_a_bounded_backlog_and_tells_its_clients_afterwards(bool isCutBothWays)
+    public async Task A_node_that_is_unreachable_for_long_has_a_bounded_backlog_and_tells_its_clients_afterwards(
+        bool isCutBothWays
+    )
     {
         var net = await MemoryNet.StartAsync(options: Small);
         var (ann, bob) = (await net[0].ConnectAsync("a", "ann", groups: "red"), await net[2].ConnectAsync("b", "bob"));
-        if (isCutBothWays) net.Cut(net[2]);
-        else net.CutOneWay(net[0], net[2]);
+        if (isCutBothWays)
+            net.Cut(net[2]);
+        else
+            net.CutOneWay(net[0], net[2]);
         await net.PassAsync(TimeSpan.FromMinutes(5));
 
         for (var i = 0; i < 100; i++)
@@ -47,7 +51,8 @@ public sealed class FailureTests
         var close = Assert.IsType<CloseMessage>(await bob.NextAsync());
         Assert.Equal(("Messages from another server were lost.", true), (close.Error, close.AllowReconnect));
         await net.SettleAsync();
-        for (var node = 0; node < 3; node++) Assert.Equal(["ann"], await net[node].Directory.UsersAsync());
+        for (var node = 0; node < 3; node++)
+            Assert.Equal(["ann"], await net[node].Directory.UsersAsync());
         await net[2].Hub.SendGroupAsync("red", "End", []);
         Assert.Empty(await ann.ReadAsync());
     }
@@ -55,13 +60,18 @@ public sealed class FailureTests
     [Fact]
     public async Task A_sender_waits_for_a_node_that_is_behind_and_fails_if_it_does_not_wait()
     {
-        var net = await MemoryNet.StartAsync(nodes: 2, options => (options.MaxMessageBytes, options.MaxNodeBacklogBytes) = (100_000, 3_000_000));
+        var net = await MemoryNet.StartAsync(nodes: 2, options =>
+            (options.MaxMessageBytes, options.MaxNodeBacklogBytes) = (100_000, 3_000_000)
+        );
         var ann = await net[1].ConnectAsync("a");
         net.Cut(net[1]);
 
         var sends = Enumerable.Range(0, 40).Select(_ => net[0].Hub.SendAllAsync("Said", [s_large])).ToList();
 
-        Assert.Equal([TaskStatus.RanToCompletion, TaskStatus.WaitingForActivation, TaskStatus.Faulted], sends.Select(send => send.Status).Distinct());
+        Assert.Equal(
+            [TaskStatus.RanToCompletion, TaskStatus.WaitingForActivation, TaskStatus.Faulted],
+            sends.Select(send => send.Status).Distinct()
+        );
         Assert.Contains("sent to nobody", (await Assert.ThrowsAsync<IOException>(() => sends[^1])).Message);
         await net.HealAsync();
         await net[0].Hub.SendAllAsync("End", []);
@@ -72,7 +82,10 @@ public sealed class FailureTests
     public async Task A_client_that_does_not_read_is_closed_and_holds_up_nobody()
     {
         var net = await MemoryNet.StartAsync(options: Small);
-        var (ann, deaf) = (await net[1].ConnectAsync("a", groups: "red"), await net[1].ConnectAsync("d", groups: "red"));
+        var (ann, deaf) = (
+            await net[1].ConnectAsync("a", groups: "red"),
+            await net[1].ConnectAsync("d", groups: "red")
+        );
 
         for (var i = 0; i < 40; i++)
         {
@@ -80,7 +93,11 @@ public sealed class FailureTests
             Assert.IsType<InvocationMessage>(await ann.NextAsync());
         }
 
-        await Eventually.IsAsync("it is aborted", () => deaf.Connection.ConnectionAborted.IsCancellationRequested, () => "open");
+        await Eventually.IsAsync(
+            "it is aborted",
+            () => deaf.Connection.ConnectionAborted.IsCancellationRequested,
+            () => "open"
+        );
         Assert.Equal([new HubClient("a", null)], await net[2].Directory.ConnectionsAsync("red"));
     }
 
@@ -94,7 +111,8 @@ public sealed class FailureTests
 
         var sending = Task.Run(async () =>
         {
-            for (var i = 0; i < 200; i++) await net[0].Hub.SendAllAsync("Said", [s_large]);
+            for (var i = 0; i < 200; i++)
+                await net[0].Hub.SendAllAsync("Said", [s_large]);
             await net[0].Hub.SendAllAsync("End", []);
         });
         SpinWait.SpinUntil(() => backlog.Backlog > 0 || sending.IsCompleted);
@@ -142,7 +160,8 @@ public sealed class FailureTests
         net.Link(net[1], net[0]);
         await net.SettleAsync();
 
-        foreach (var client in clients) Assert.True(Assert.IsType<CloseMessage>(await client.NextAsync()).AllowReconnect);
+        foreach (var client in clients)
+            Assert.True(Assert.IsType<CloseMessage>(await client.NextAsync()).AllowReconnect);
     }
 
     [Fact]
@@ -152,7 +171,10 @@ public sealed class FailureTests
         var ann = await net[0].ConnectAsync("a");
         var huge = new string('x', 2_000_000);
 
-        Assert.Contains("MaxMessageBytes", (await Assert.ThrowsAsync<ArgumentException>(() => net[0].Hub.SendAllAsync("Said", [huge]))).Message);
+        Assert.Contains(
+            "MaxMessageBytes",
+            (await Assert.ThrowsAsync<ArgumentException>(() => net[0].Hub.SendAllAsync("Said", [huge]))).Message
+        );
         await Assert.ThrowsAsync<ArgumentException>(() => net[1].Hub.SendConnectionAsync("a", "Said", [huge]));
         var reading = ann.ReadAsync();
         await net[0].Hub.SendConnectionAsync("a", "Said", [huge]);
@@ -168,7 +190,9 @@ public sealed class FailureTests
         var (ann, bob) = (await net[0].ConnectAsync("a"), await net[0].ConnectAsync("b", protocol: "messagepack"));
         var older = await net.AddAsync(hasMessagePack: false);
 
-        var failure = await Assert.ThrowsAsync<IOException>(() => older.Hub.InvokeConnectionAsync<int>("b", "Ask", [], default));
+        var failure = await Assert.ThrowsAsync<IOException>(() =>
+            older.Hub.InvokeConnectionAsync<int>("b", "Ask", [], default)
+        );
         await older.Hub.SendAllAsync("End", []);
 
         Assert.Contains("'messagepack'", failure.Message);

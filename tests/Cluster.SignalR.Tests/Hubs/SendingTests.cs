@@ -41,27 +41,48 @@ public sealed class SendingTests
         var onCluster = await ConnectAsync(net[0].Hub, net[1].Hub, net[2].Hub);
         var alone = await ConnectAsync(plain, plain, plain);
 
-        foreach (var (hub, clients) in new[] { (plain, alone), (net[0].Hub, onCluster), (net[1].Hub, onCluster), (net[2].Hub, onCluster) })
+        foreach (
+            var (hub, clients) in new[]
+            {
+                (plain, alone),
+                (net[0].Hub, onCluster),
+                (net[1].Hub, onCluster),
+                (net[2].Hub, onCluster),
+            }
+        )
         {
             await s_sends[send](hub);
             await hub.SendAllAsync("End", []);
             var reached = "";
-            foreach (var client in clients) reached += string.Concat((await client.ReadAsync()).Select(_ => client.Connection.ConnectionId));
+            foreach (var client in clients)
+                reached += string.Concat((await client.ReadAsync()).Select(_ => client.Connection.ConnectionId));
             Assert.Equal(expected, reached);
         }
 
         async Task<List<FakeClient>> ConnectAsync(params HubLifetimeManager<TestHub>[] hubs)
         {
             List<FakeClient> clients = [];
-            foreach (var (id, user, node, protocol, groups) in new[]
+            foreach (
+                var (id, user, node, protocol, groups) in new[]
+                {
+                    ("a", "ann", 0, "json", "red"),
+                    ("b", "bob", 1, "messagepack", "red red"),
+                    ("c", "ann", 2, "json", "red blue"),
+                    ("d", null, 1, "json", "blue"),
+                }
+            )
             {
-                ("a", "ann", 0, "json", "red"), ("b", "bob", 1, "messagepack", "red red"),
-                ("c", "ann", 2, "json", "red blue"), ("d", null, 1, "json", "blue"),
-            })
-            {
-                clients.Add(new FakeClient(id, user, net[0].Get<IHubProtocolResolver>().GetProtocol(protocol, null)!, hubs[node]));
+                clients.Add(
+                    new FakeClient(
+                        id,
+                        user,
+                        net[0].Get<IHubProtocolResolver>().GetProtocol(protocol, null)!,
+                        hubs[node]
+                    )
+                );
                 await hubs[node].OnConnectedAsync(clients[^1].Connection);
-                foreach (var group in groups.Split(' ')) await hubs[0].AddToGroupAsync(id, group);
+                foreach (var group in groups.Split(' '))
+                    await hubs[0].AddToGroupAsync(id, group);
             }
             return clients;
         }
@@ -90,19 +111,32 @@ public sealed class SendingTests
     public async Task One_sender_has_one_order_over_groups_users_and_connections()
     {
         var net = await MemoryNet.StartAsync();
-        FakeClient[] clients = [await net[0].ConnectAsync("a", "ann", groups: "red"), await net[1].ConnectAsync("b", "ann", "messagepack", "red")];
+        FakeClient[] clients =
+        [
+            await net[0].ConnectAsync("a", "ann", groups: "red"),
+            await net[1].ConnectAsync("b", "ann", "messagepack", "red"),
+        ];
         var (hub, texts) = (net[0].Hub, Enumerable.Range(0, 4_000).Select(i => $"{i}").ToList());
 
-        var sends = texts.Select((text, i) => (i % 4) switch
-        {
-            0 => hub.SendGroupAsync("red", "Said", [text]),
-            1 => hub.SendUserAsync("ann", "Said", [text]),
-            2 => Task.WhenAll(hub.SendConnectionAsync("a", "Said", [text]), hub.SendConnectionAsync("b", "Said", [text])),
-            _ => hub.SendAllAsync("Said", [text]),
-        }).ToList();
+        var sends = texts
+            .Select(
+                (text, i) =>
+                    (i % 4) switch
+                    {
+                        0 => hub.SendGroupAsync("red", "Said", [text]),
+                        1 => hub.SendUserAsync("ann", "Said", [text]),
+                        2 => Task.WhenAll(
+                            hub.SendConnectionAsync("a", "Said", [text]),
+                            hub.SendConnectionAsync("b", "Said", [text])
+                        ),
+                        _ => hub.SendAllAsync("Said", [text]),
+                    }
+            )
+            .ToList();
         await hub.SendAllAsync("End", []);
 
-        foreach (var client in clients) Assert.Equal(texts, await client.ReadAsync());
+        foreach (var client in clients)
+            Assert.Equal(texts, await client.ReadAsync());
         await Task.WhenAll(sends);
     }
 

@@ -10,7 +10,8 @@ public sealed class LinkTests
         for (var seed = 0; seed < 40; seed++)
         {
             var random = new Random(seed);
-            End one = new(new Link(1, 2)), other = new(new Link(2, 1));
+            End one = new(new Link(1, 2)),
+                other = new(new Link(2, 1));
             var now = TimeSpan.FromHours(1);
             for (var step = 0; step < 1_200; step++)
             {
@@ -18,14 +19,19 @@ public sealed class LinkTests
                 now += TimeSpan.FromMilliseconds(random.Next(60));
                 foreach (var (from, to) in new[] { (one, other), (other, one) })
                 {
-                    if (isFaulty && random.Next(3) == 0) from.Write(random.Next(50) == 0 ? 100_000 : random.Next(4, 200), now);
-                    if (step % 10 == 0) from.Link.Tick(now);
+                    if (isFaulty && random.Next(3) == 0)
+                        from.Write(random.Next(50) == 0 ? 100_000 : random.Next(4, 200), now);
+                    if (step % 10 == 0)
+                        from.Link.Tick(now);
                     from.Link.TakeFrames(now, from.OnTheWay);
                     var isCut = isFaulty && (step / 100 + seed + (from == one ? 0 : seed % 2)) % 4 == 0;
-                    if (!isCut) Carry(from, to, now, isFaulty ? random : null);
-                    else if (seed % 3 == 0) from.OnTheWay.Clear();
+                    if (!isCut)
+                        Carry(from, to, now, isFaulty ? random : null);
+                    else if (seed % 3 == 0)
+                        from.OnTheWay.Clear();
 
-                    if (from.Written.Skip(to.Read).All(entry => !entry.Settled.IsCompleted)) continue;
+                    if (from.Written.Skip(to.Read).All(entry => !entry.Settled.IsCompleted))
+                        continue;
                     settledUnseen++;
                     Assert.False(to.Link.HasLease(now), $"Seed {seed}, step {step}");
                 }
@@ -39,7 +45,8 @@ public sealed class LinkTests
     [Fact]
     public void No_more_than_the_window_is_on_its_way()
     {
-        End one = new(new Link(1, 2)), other = new(new Link(2, 1));
+        End one = new(new Link(1, 2)),
+            other = new(new Link(2, 1));
         var now = TimeSpan.FromHours(1);
         other.Link.TakeFrames(now, other.OnTheWay);
         Carry(other, one, now, null);
@@ -47,7 +54,11 @@ public sealed class LinkTests
         one.Write(5 * Link.WindowBytes, now);
         one.Link.TakeFrames(now, one.OnTheWay);
 
-        Assert.InRange(one.OnTheWay.Sum(frame => frame.Data.Length), Link.WindowBytes, Link.WindowBytes + Frame.DataBytesMax);
+        Assert.InRange(
+            one.OnTheWay.Sum(frame => frame.Data.Length),
+            Link.WindowBytes,
+            Link.WindowBytes + Frame.DataBytesMax
+        );
         Assert.All(one.OnTheWay, frame => Assert.InRange(frame.Data.Length, 0, Frame.DataBytesMax));
     }
 
@@ -63,7 +74,8 @@ public sealed class LinkTests
     public void The_first_message_after_a_burst_is_not_held_back()
     {
         var delay = new BatchDelay(TimeSpan.FromMilliseconds(40));
-        for (var tick = 0; tick < 1_950_000; tick++) delay.CountMessage(TimeSpan.FromHours(1) + TimeSpan.FromTicks(tick));
+        for (var tick = 0; tick < 1_950_000; tick++)
+            delay.CountMessage(TimeSpan.FromHours(1) + TimeSpan.FromTicks(tick));
         Assert.Equal(40, delay.Current.TotalMilliseconds);
 
         delay.CountMessage(TimeSpan.FromHours(1) + TimeSpan.FromMilliseconds(300));
@@ -78,10 +90,13 @@ public sealed class LinkTests
         foreach (var frame in frames)
         {
             var fault = faults?.Next(12);
-            if (fault is 0 or 1) from.OnTheWay.Add(frame);
-            if (fault is 1 or 2) continue;
+            if (fault is 0 or 1)
+                from.OnTheWay.Add(frame);
+            if (fault is 1 or 2)
+                continue;
             Assert.False(to.Link.Receive(frame, now));
-            while (to.Link.TryRead(out var entry)) Assert.True(entry.SequenceEqual(from.Written[to.Read++].Bytes));
+            while (to.Link.TryRead(out var entry))
+                Assert.True(entry.SequenceEqual(from.Written[to.Read++].Bytes));
         }
     }
 

@@ -23,9 +23,12 @@ public sealed class LocalHubTests : IAsyncLifetime
         builder.Services.AddServerSideBlazor();
         builder.Services.AddSignalR().AddLocalHub<EchoHub>().AddClusterBackplane();
         builder.Services.AddSingleton<HubLifetimeManager<ReplacedHub>, DefaultHubLifetimeManager<ReplacedHub>>();
-        builder.Services.AddAkka("shop", akka => akka
-            .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)
-            .WithRemoting("127.0.0.1", 0).WithClustering().WithClusterBackplane());
+        builder.Services.AddAkka("shop", akka =>
+            akka.AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)
+                .WithRemoting("127.0.0.1", 0)
+                .WithClustering()
+                .WithClusterBackplane()
+        );
         _app = builder.Build();
         _app.MapHub<EchoHub>("/local");
         _app.MapHub<ReplacedHub>("/replaced");
@@ -62,7 +65,12 @@ public sealed class LocalHubTests : IAsyncLifetime
         var answer = new byte[100];
 
         await socket.ConnectAsync(new Uri($"{_app.Urls.Single().Replace("http", "ws")}/_blazor"), patience.Token);
-        await socket.SendAsync("{\"protocol\":\"blazorpack\",\"version\":1}\u001e"u8.ToArray(), WebSocketMessageType.Text, true, patience.Token);
+        await socket.SendAsync(
+            "{\"protocol\":\"blazorpack\",\"version\":1}\u001e"u8.ToArray(),
+            WebSocketMessageType.Text,
+            true,
+            patience.Token
+        );
         var received = await socket.ReceiveAsync(answer, patience.Token);
 
         Assert.Equal("{}\u001e", Encoding.UTF8.GetString(answer, 0, received.Count));

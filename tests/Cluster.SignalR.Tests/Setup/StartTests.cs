@@ -29,7 +29,9 @@ public sealed class StartTests
     [Fact]
     public async Task Wrong_options_are_all_named()
     {
-        using var host = Build("signalr", options => (options.MaxMessageBytes, options.Timeout) = (16 << 20, TimeSpan.Zero));
+        using var host = Build("signalr", options =>
+            (options.MaxMessageBytes, options.Timeout) = (16 << 20, TimeSpan.Zero)
+        );
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => host.StartAsync());
 
@@ -44,7 +46,8 @@ public sealed class StartTests
         await host.StartAsync();
 
         var failure = await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            host.Services.GetRequiredService<IHubContext<OtherHub>>().Clients.All.SendAsync("Said"));
+            host.Services.GetRequiredService<IHubContext<OtherHub>>().Clients.All.SendAsync("Said")
+        );
 
         Assert.Contains("has not joined a cluster; check its seed nodes", failure.Message);
         await host.StopAsync();
@@ -55,7 +58,9 @@ public sealed class StartTests
     {
         await using var node = new StockNode(seed: null, hasBackplane: true, joins: false);
         await node.App.StartAsync();
-        await using var client = new HubConnectionBuilder().WithUrl($"http://127.0.0.1:{node.Port}/hub?user=ann").Build();
+        await using var client = new HubConnectionBuilder()
+            .WithUrl($"http://127.0.0.1:{node.Port}/hub?user=ann")
+            .Build();
         var cluster = Akka.Cluster.Cluster.Get(node.Get<ActorSystem>());
 
         var starting = client.StartAsync();
@@ -70,13 +75,17 @@ public sealed class StartTests
     private static IHost Build(string calls, Action<ClusterBackplaneOptions>? options = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        if (calls.Contains("signalr")) builder.Services.AddLogging().AddSignalR().AddClusterBackplane(options);
-        if (calls == "signalr") return builder.Build();
+        if (calls.Contains("signalr"))
+            builder.Services.AddLogging().AddSignalR().AddClusterBackplane(options);
+        if (calls == "signalr")
+            return builder.Build();
         builder.Services.AddAkka("shop", akka =>
         {
             akka.AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend);
-            if (calls.Contains("backplane")) akka.WithClusterBackplane();
-            if (calls.Contains("cluster")) akka.WithRemoting("127.0.0.1", 0).WithClustering();
+            if (calls.Contains("backplane"))
+                akka.WithClusterBackplane();
+            if (calls.Contains("cluster"))
+                akka.WithRemoting("127.0.0.1", 0).WithClustering();
         });
         return builder.Build();
     }

@@ -14,7 +14,10 @@ public sealed class StockClusterTests(StockCluster cluster) : IClassFixture<Stoc
 
     [Theory]
     [MemberData(nameof(Clients))]
-    public async Task The_official_client_hears_asks_and_is_closed_across_nodes(HttpTransportType transport, string protocol)
+    public async Task The_official_client_hears_asks_and_is_closed_across_nodes(
+        HttpTransportType transport,
+        string protocol
+    )
     {
         var user = $"bob-{_group}";
         await using var ann = await cluster[0].ConnectAsync("ann", $"friends of {user}", transport);
@@ -133,7 +136,8 @@ public sealed class StockClusterTests(StockCluster cluster) : IClassFixture<Stoc
     public async Task A_group_change_returns_after_a_flood_and_to_a_caller_that_blocks()
     {
         await using var bob = await cluster[1].ConnectAsync("bob", "elsewhere");
-        for (var i = 0; i < 200_000; i++) await cluster[0].Clients.Group(_group).SendAsync("Said", "to nobody");
+        for (var i = 0; i < 200_000; i++)
+            await cluster[0].Clients.Group(_group).SendAsync("Said", "to nobody");
 
         await bob.Hub.InvokeAsync("JoinBlocking", _group);
         await SendAsync(["to bob"]);
@@ -141,5 +145,6 @@ public sealed class StockClusterTests(StockCluster cluster) : IClassFixture<Stoc
         Assert.Equal(["to bob"], await bob.HearAsync(1));
     }
 
-    private Task SendAsync(List<string> texts) => Task.WhenAll(texts.ConvertAll(text => cluster[0].Clients.Group(_group).SendAsync("Said", text)));
+    private Task SendAsync(List<string> texts) =>
+        Task.WhenAll(texts.ConvertAll(text => cluster[0].Clients.Group(_group).SendAsync("Said", text)));
 }

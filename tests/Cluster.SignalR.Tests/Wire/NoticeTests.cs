@@ -21,7 +21,10 @@ public sealed class NoticeTests
     [Fact]
     public void Every_kind_comes_back_as_it_was()
     {
-        Assert.Equal(typeof(Notice).GetNestedTypes().Select(type => type.Name).Order(), s_samples.Select(notice => notice.GetType().Name).Order());
+        Assert.Equal(
+            typeof(Notice).GetNestedTypes().Select(type => type.Name).Order(),
+            s_samples.Select(notice => notice.GetType().Name).Order()
+        );
         Assert.All(s_samples, notice => Assert.Equal(Encode(notice), Encode(NoticeReader.Decode(Encode(notice))!)));
         Assert.Equal(s_samples[2], NoticeReader.Decode(Encode(s_samples[2])));
     }
@@ -47,7 +50,8 @@ public sealed class NoticeTests
             var bytes = Encode(s_samples[random.Next(s_samples.Length)]);
             bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
             var length = random.Next(4) == 0 ? random.Next(bytes.Length) : bytes.Length;
-            if (Record.Exception(() => NoticeReader.Decode(bytes.AsSpan(0, length))) is not { } failure) continue;
+            if (Record.Exception(() => NoticeReader.Decode(bytes.AsSpan(0, length))) is not { } failure)
+                continue;
             Assert.IsType<InvalidDataException>(failure);
             rejected++;
         }

@@ -5,7 +5,8 @@ public sealed class ReleasedWireTests
 {
     private static readonly string[] s_recorded = Recorded("5bcfbd38");
 
-    private static IEnumerable<string> FrameLines => s_recorded.Where(line => line.StartsWith("f1 ", StringComparison.Ordinal));
+    private static IEnumerable<string> FrameLines =>
+        s_recorded.Where(line => line.StartsWith("f1 ", StringComparison.Ordinal));
 
     [Theory]
     [InlineData("e811d33")]
@@ -14,7 +15,8 @@ public sealed class ReleasedWireTests
         Assert.Equal(Recorded(release), WireSamples.LinesOf(release));
 
     [Fact]
-    public void Frames_of_the_release_are_read_without_loss() => Assert.Equal(FrameLines, FrameLines.Select(line => WireSamples.LineOf(Read(line))));
+    public void Frames_of_the_release_are_read_without_loss() =>
+        Assert.Equal(FrameLines, FrameLines.Select(line => WireSamples.LineOf(Read(line))));
 
     [Fact]
     public void Notices_of_the_release_are_read_without_loss()
@@ -32,7 +34,9 @@ public sealed class ReleasedWireTests
 
     [Fact]
     public void Every_kind_of_notice_is_recorded() =>
-        Assert.Empty(typeof(Notice).GetNestedTypes().Except(WireSamples.NoticesOfE811d33.Select(notice => notice.GetType())));
+        Assert.Empty(
+            typeof(Notice).GetNestedTypes().Except(WireSamples.NoticesOfE811d33.Select(notice => notice.GetType()))
+        );
 
     private static string[] Recorded(string release) =>
         File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "releases", release, "backplane.txt"));

@@ -10,7 +10,8 @@ public sealed class Program
 {
     public static async Task<int> Main(string[] args)
     {
-        if (!args.Contains("--Run=plain")) return await ClusterHost.RunAsync(args, Build);
+        if (!args.Contains("--Run=plain"))
+            return await ClusterHost.RunAsync(args, Build);
         await Build(args).RunAsync();
         return 0;
     }
@@ -18,13 +19,18 @@ public sealed class Program
     private static WebApplication Build(string[] args)
     {
         var builder = WebApplication.CreateBuilder(args);
-        if (builder.Configuration["LastSource"] is { } file) builder.Configuration.AddIniFile(file);
+        if (builder.Configuration["LastSource"] is { } file)
+            builder.Configuration.AddIniFile(file);
         builder.WebHost.UseStaticWebAssets();
         builder.Services.AddAuthentication().AddBearerToken();
         builder.Services.AddDataProtection().PersistKeysToCluster();
         builder.Services.AddClusterGateway();
-        builder.Services.AddAkka("collab", akka => akka
-            .WithClusterNode(builder.Configuration.GetSection("Cluster")).WithPresence().WithChatRooms().WithConferences());
+        builder.Services.AddAkka("collab", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster"))
+                .WithPresence()
+                .WithChatRooms()
+                .WithConferences()
+        );
 
         var app = builder.Build();
         app.UseFileServer();

@@ -13,12 +13,19 @@ namespace ActorCluster.Commands;
 /// <param name="cursors">For lists that skip rooms of which the caller must not know.</param>
 /// <param name="log">Gets the policy's failures.</param>
 internal sealed class Authorizer(
-    ApplicationCalls calls, Func<IServiceProvider, IApplicationPolicy> policyOf, ICursorSeal cursors, ILogger log)
+    ApplicationCalls calls,
+    Func<IServiceProvider, IApplicationPolicy> policyOf,
+    ICursorSeal cursors,
+    ILogger log
+)
 {
     private const int RoomsPerCall = 16;
     private const int CallsAtOnce = 8;
 
-    private static readonly RoomEffects[] s_effects = [.. Enum.GetValues<RoomEffects>().Where(effect => effect != RoomEffects.None)];
+    private static readonly RoomEffects[] s_effects =
+    [
+        .. Enum.GetValues<RoomEffects>().Where(effect => effect != RoomEffects.None),
+    ];
 
     private delegate ValueTask<bool> RoomTest(IApplicationPolicy policy, string room, CancellationToken cancel);
 
@@ -35,26 +42,44 @@ internal sealed class Authorizer(
     public Task<Result<bool>> DecideAsync(Caller caller, RoomEffects effects, string? room, bool asksForAdmin)
     {
         asksForAdmin &= caller.Guest is null;
-        if (effects == RoomEffects.None && !asksForAdmin) return Task.FromResult(Result.Of(false));
-        return AskAsync<Result<bool>>(async (policy, cancel) =>
-            await WhyNotAsync(policy, caller, effects, room!, cancel).ConfigureAwait(false) is { } reason
-                ? new Rejection(nameof(RoomRefusal.NotAllowed), reason)
-                : Result.Of(asksForAdmin && await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false)));
+        if (effects == RoomEffects.None && !asksForAdmin)
+            return Task.FromResult(Result.Of(false));
+        return AskAsync<Result<bool>>(
+            async (policy, cancel) =>
+                await WhyNotAsync(policy, caller, effects, room!, cancel).ConfigureAwait(false) is { } reason
+                    ? new Rejection(nameof(RoomRefusal.NotAllowed), reason)
+                    : Result.Of(
+                        asksForAdmin && await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false)
+                    )
+        );
     }
 
     /// <summary>The rooms in which the caller may have these effects, and with <paramref name="asAdmin"/> is an administrator.</summary>
-    public Task<IReadOnlySet<string>> AllowedAsync(Caller caller, RoomEffects effects, IEnumerable<string> rooms, bool asAdmin = false) =>
+    public Task<IReadOnlySet<string>> AllowedAsync(
+        Caller caller,
+        RoomEffects effects,
+        IEnumerable<string> rooms,
+        bool asAdmin = false
+    ) =>
         WhereAsync(rooms, async (policy, room, cancel) =>
             (!asAdmin || await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false))
-            && await WhyNotAsync(policy, caller, effects, room, cancel).ConfigureAwait(false) is null);
+            && await WhyNotAsync(policy, caller, effects, room, cancel).ConfigureAwait(false) is null
+        );
 
     private static async ValueTask<string?> WhyNotAsync(
-        IApplicationPolicy policy, Caller caller, RoomEffects effects, string room, CancellationToken cancel)
+        IApplicationPolicy policy,
+        Caller caller,
+        RoomEffects effects,
+        string room,
+        CancellationToken cancel
+    )
     {
         foreach (var effect in s_effects)
         {
-            if (!effects.HasFlag(effect)) continue;
-            if (await policy.WhyNotAsync(caller.Principal!, effect, room, cancel).ConfigureAwait(false) is { } reason) return reason;
+            if (!effects.HasFlag(effect))
+                continue;
+            if (await policy.WhyNotAsync(caller.Principal!, effect, room, cancel).ConfigureAwait(false) is { } reason)
+                return reason;
         }
 
         return null;
@@ -64,16 +89,23 @@ internal sealed class Authorizer(
     {
         var passed = new ConcurrentBag<string>();
         var limits = new ParallelOptions { MaxDegreeOfParallelism = CallsAtOnce };
-        await Parallel.ForEachAsync(rooms.Distinct().Chunk(RoomsPerCall), limits, (some, _) => new(AskAsync(async (policy, cancel) =>
-        {
-            foreach (var room in some)
-            {
-                cancel.ThrowIfCancellationRequested();
-                if (await passes(policy, room, cancel).ConfigureAwait(false)) passed.Add(room);
-            }
+        await Parallel
+            .ForEachAsync(rooms.Distinct().Chunk(RoomsPerCall), limits, (some, _) => new(
+                    AskAsync(
+                        async (policy, cancel) =>
+                        {
+                            foreach (var room in some)
+                            {
+                                cancel.ThrowIfCancellationRequested();
+                                if (await passes(policy, room, cancel).ConfigureAwait(false))
+                                    passed.Add(room);
+                            }
 
-            return true;
-        }))).ConfigureAwait(false);
+                            return true;
+                        }
+                    )
+                ))
+            .ConfigureAwait(false);
         return passed.ToHashSet();
     }
 
@@ -85,7 +117,8 @@ internal sealed class Authorizer(
         }
         catch (Exception cause)
         {
-            if (calls.IsTimeToReport()) log.PolicyFailed(cause);
+            if (calls.IsTimeToReport())
+                log.PolicyFailed(cause);
             throw new HostException(HostFailure.Unavailable, "Your permissions could not be checked; ask again.");
         }
     }

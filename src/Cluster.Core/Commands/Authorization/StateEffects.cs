@@ -17,11 +17,13 @@ internal sealed class StateEffects(IChatHost host)
     /// <exception cref="HostException">The room or the database did not answer.</exception>
     public async ValueTask<RoomEffects> OfAsync(Caller caller, Request request)
     {
-        if (request is not RoomRequest { Room: { } room, Command: var command }) return request.Effects;
+        if (request is not RoomRequest { Room: { } room, Command: var command })
+            return request.Effects;
         return (command, RoomKey.KindOf(room)) switch
         {
             (JoinCommand, RoomKind.Public or RoomKind.Conference)
-                when caller.Guest is null && (await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
+                when caller.Guest is null
+                    && (await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
                 command.Effects | RoomEffects.Create,
             (CreateCommand, RoomKind.Direct) => command.Effects | RoomEffects.Join,
             (SayCommand, RoomKind.Direct) when !await HasBegunAsync(room, caller.User).ConfigureAwait(false) =>
@@ -33,9 +35,12 @@ internal sealed class StateEffects(IChatHost host)
 
     private async ValueTask<bool> HasBegunAsync(string conversation, string user)
     {
-        if (_conversations.ContainsKey(conversation)) return true;
-        if ((await host.MembershipAsync(conversation, user).ConfigureAwait(false)).Members == 0) return false;
-        if (_conversations.Count >= ConversationsMax) _conversations.Clear();
+        if (_conversations.ContainsKey(conversation))
+            return true;
+        if ((await host.MembershipAsync(conversation, user).ConfigureAwait(false)).Members == 0)
+            return false;
+        if (_conversations.Count >= ConversationsMax)
+            _conversations.Clear();
         return _conversations[conversation] = true;
     }
 

@@ -57,9 +57,7 @@ public sealed record OutgoingMessage(string Room, string User, string Text)
 /// <summary>What a filter has decided.</summary>
 public sealed class FilterResult
 {
-    private FilterResult()
-    {
-    }
+    private FilterResult() { }
 
     /// <summary>Lets the message pass unchanged.</summary>
     public static FilterResult Pass { get; } = new();

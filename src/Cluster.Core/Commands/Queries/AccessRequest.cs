@@ -14,14 +14,22 @@ internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
 
     public override async Task<Result<RoomAccess>> HandleAsync(RequestContext context)
     {
-        var standing = await context.Host.MembershipAsync(Room!, context.Caller.User).WaitAsync(Patience).ConfigureAwait(false);
-        return Of(context.Caller, Room!, AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing);
+        var standing = await context
+            .Host.MembershipAsync(Room!, context.Caller.User)
+            .WaitAsync(Patience)
+            .ConfigureAwait(false);
+        return Of(
+            context.Caller,
+            Room!,
+            AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing
+        );
     }
 
     /// <summary>For what describes a room, as opposed to its messages. The application's own calls wake no room.</summary>
     public static async Task<Rejection?> UnlessMemberOrAdminAsync(RequestContext context, string room)
     {
-        if (context.Caller.IsTrusted) return null;
+        if (context.Caller.IsTrusted)
+            return null;
         var standing = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
         return context.Caller.IsAdmin && standing.Head > 0 ? null : Of(context.Caller, room, standing).Rejection;
     }

@@ -17,7 +17,11 @@ internal sealed record AllRoomsRequest(string After, long Limit) : Request<Direc
     {
         if (context.Caller is { IsTrusted: false, IsAdmin: false })
             return new Rejection(nameof(RoomRefusal.NotAllowed), "Only administrators may list all rooms.");
-        var scroll = new RoomScroll(context, context.Host.Store.ListAsync) { Effects = RoomEffects.List, AsAdmin = true };
+        var scroll = new RoomScroll(context, context.Host.Store.ListAsync)
+        {
+            Effects = RoomEffects.List,
+            AsAdmin = true,
+        };
         return await scroll.PageAsync(After, (int)Limit).ConfigureAwait(false);
     }
 }

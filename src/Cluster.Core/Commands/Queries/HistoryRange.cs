@@ -37,7 +37,9 @@ internal readonly record struct HistoryRange(RoomAccess Access, long From, bool 
         var after = Access.Clamp(IsBackwards ? 0 : From);
         if (await store.MessagesAsync(room, after, Last, Limit, IsBackwards).ConfigureAwait(false) is not { } items)
             return Rejections.DatabaseUnavailable();
-        return Result.Of(new HistorySlice(items, items.Count < Limit ? 0 : items[IsBackwards ? 0 : ^1].Seq, Access.Head));
+        return Result.Of(
+            new HistorySlice(items, items.Count < Limit ? 0 : items[IsBackwards ? 0 : ^1].Seq, Access.Head)
+        );
     }
 
     /// <summary>The page among the events that were read. Those may be newer than the access, and the user removed since.</summary>
@@ -46,10 +48,12 @@ internal readonly record struct HistoryRange(RoomAccess Access, long From, bool 
         List<RoomItem> items = [];
         foreach (var item in read)
         {
-            if (item.Seq <= Last && Access.Covers(item.Seq)) items.Add(Access.Shown(item));
+            if (item.Seq <= Last && Access.Covers(item.Seq))
+                items.Add(Access.Shown(item));
         }
 
-        if (items.Count == 0) return new HistorySlice(items, Next: 0, Access.Head);
+        if (items.Count == 0)
+            return new HistorySlice(items, Next: 0, Access.Head);
         var first = items[0].Seq;
         var next = IsBackwards
             ? (first == After + 1 && first > Access.From ? first : 0)

@@ -7,21 +7,27 @@ namespace ActorCluster.Commands;
 /// <param name="From">The page lies after this sequence number, or with <paramref name="IsBackwards"/> before it.</param>
 /// <param name="IsBackwards">The direction.</param>
 /// <param name="Limit">The size of the page.</param>
-internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, long Limit) : Request<HistorySlice>(Room)
+internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, long Limit)
+    : Request<HistorySlice>(Room)
 {
     /// <summary>Other events are left out, and do not count against the limit.</summary>
     public bool OnlyMessages { get; init; }
 
     public override Rejection? Validate(Caller caller) =>
-        From < 0 ? Rejection.OutOfRange(IsBackwards ? "before" : "after", "A sequence number is not negative.")
-        : Rejections.UnlessLimit(Limit, caller.IsTrusted ? 1_000 : 100, "history");
+        From < 0
+            ? Rejection.OutOfRange(IsBackwards ? "before" : "after", "A sequence number is not negative.")
+            : Rejections.UnlessLimit(Limit, caller.IsTrusted ? 1_000 : 100, "history");
 
     public override async Task<Result<HistorySlice>> HandleAsync(RequestContext context)
     {
-        var (access, denied) = await new AccessRequest(Room!) { AlsoAfterTheEnd = true }.HandleAsync(context).ConfigureAwait(false);
-        if (denied is not null) return denied;
+        var (access, denied) = await new AccessRequest(Room!) { AlsoAfterTheEnd = true }
+            .HandleAsync(context)
+            .ConfigureAwait(false);
+        if (denied is not null)
+            return denied;
         var range = new HistoryRange(access, From, IsBackwards, (int)Limit);
-        if (OnlyMessages) return await range.MessagesAsync(context.Host.Store, Room!).ConfigureAwait(false);
+        if (OnlyMessages)
+            return await range.MessagesAsync(context.Host.Store, Room!).ConfigureAwait(false);
         return await context.Host.Store.ReadAsync(Room!, range.After, range.Limit).ConfigureAwait(false) is { } read
             ? Result.Of(range.SliceOf(read))
             : Rejections.DatabaseUnavailable();

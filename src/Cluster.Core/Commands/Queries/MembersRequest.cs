@@ -16,12 +16,16 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     public override bool FavoursAdmins => true;
 
     public override Rejection? Validate(Caller caller) =>
-        Rejection.UnlessCursor(After, "behind") ?? Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
+        Rejection.UnlessCursor(After, "behind")
+        ?? Rejections.UnlessLimit(Limit, caller.IsTrusted ? 2 * ListMax : ListMax, "members");
 
     public override async Task<Result<IReadOnlyList<RoomMember>>> HandleAsync(RequestContext context)
     {
-        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
-        return await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false) is { } members
+        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
+            return denied;
+        return
+            await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false)
+                is { } members
             ? Result.Of(members)
             : Rejections.DatabaseUnavailable();
     }

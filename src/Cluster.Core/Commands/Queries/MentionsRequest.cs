@@ -10,16 +10,25 @@ internal sealed record MentionsRequest(long Limit, long Before = 0) : Request<Me
 {
     private const int FoundMax = 100;
 
-    public override Rejection? Validate(Caller caller) => Before < 0
-        ? Rejection.OutOfRange("before", "mentions: before is the cursor of the previous page, or 0.")
-        : Rejections.UnlessLimit(Limit, FoundMax, "mentions");
+    public override Rejection? Validate(Caller caller) =>
+        Before < 0
+            ? Rejection.OutOfRange("before", "mentions: before is the cursor of the previous page, or 0.")
+            : Rejections.UnlessLimit(Limit, FoundMax, "mentions");
 
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
     {
-        RoomFilter? allowed = context.Authorizer is null ? null : rooms => context.AllowedAsync(RoomEffects.Read, rooms);
+        RoomFilter? allowed = context.Authorizer is null
+            ? null
+            : rooms => context.AllowedAsync(RoomEffects.Read, rooms);
         var before = Before > 0 ? Before : long.MaxValue;
-        var page = await context.Host.Store.MentionsOfAsync(context.Caller.User, before, (int)Limit, allowed).ConfigureAwait(false);
-        var found = page.Messages.Select(message => new SearchHit(RoomJournal.RoomOf(message.Id), message.Item, message.Position));
+        var page = await context
+            .Host.Store.MentionsOfAsync(context.Caller.User, before, (int)Limit, allowed)
+            .ConfigureAwait(false);
+        var found = page.Messages.Select(message => new SearchHit(
+            RoomJournal.RoomOf(message.Id),
+            message.Item,
+            message.Position
+        ));
         return Result.Of(new MessagePage([.. found], page.Before) { IsPartial = page.IsPartial });
     }
 }

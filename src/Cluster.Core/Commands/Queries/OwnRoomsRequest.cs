@@ -20,7 +20,8 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
         var reading = context.Caller.IsTrusted
             ? store.RoomsOfAsync(context.Caller.User, part)
             : store.RoomsForClientAsync(context.Caller.User, part);
-        if (await reading.ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
+        if (await reading.ConfigureAwait(false) is not { } rooms)
+            return Rejections.DatabaseUnavailable();
         var page = rooms.Take(OwnRooms.RoomsMax).OrderByDescending(room => room.At).ToList();
         var next = rooms.Count > page.Count ? Skip + page.Count : 0;
         var listed = await context.AllowedAsync(RoomEffects.List, page.Select(room => room.Room)).ConfigureAwait(false);

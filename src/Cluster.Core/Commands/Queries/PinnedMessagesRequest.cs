@@ -12,16 +12,23 @@ internal sealed record PinnedMessagesRequest(string Room, long Before = 0) : Req
     public override async Task<Result<MessagePage>> HandleAsync(RequestContext context)
     {
         var room = Room!;
-        var standing = await context.Host.MembershipAsync(room, context.Caller.User, withState: true).ConfigureAwait(false);
+        var standing = await context
+            .Host.MembershipAsync(room, context.Caller.User, withState: true)
+            .ConfigureAwait(false);
         var (access, denied) = AccessRequest.Of(context.Caller, room, standing);
-        if (denied is not null) return denied;
+        if (denied is not null)
+            return denied;
 
         var pinned = standing.State as PinnedMessages ?? PinnedMessages.None;
         var found = new List<SearchHit>();
-        foreach (var seq in pinned.Seqs.Where(seq => access.Covers(seq) && (Before == 0 || seq < Before)).OrderDescending())
+        foreach (
+            var seq in pinned.Seqs.Where(seq => access.Covers(seq) && (Before == 0 || seq < Before)).OrderDescending()
+        )
         {
-            if (await context.Host.Store.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items) return Rejections.DatabaseUnavailable();
-            if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq) found.Add(new SearchHit(room, item));
+            if (await context.Host.Store.ReadAsync(room, seq - 1, 1).ConfigureAwait(false) is not { } items)
+                return Rejections.DatabaseUnavailable();
+            if (items is [{ Event: SaidEvent { IsDeleted: false } } item] && item.Seq == seq)
+                found.Add(new SearchHit(room, item));
         }
         return Result.Of(new MessagePage(found));
     }

@@ -4,7 +4,8 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Commands;
 
 /// <summary>What others may know of some users, each once, in ordinal order.</summary>
-internal sealed record PresenceQuery(IReadOnlyCollection<string> Users) : Request<IReadOnlyList<PersonPresence>>(Room: null)
+internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
+    : Request<IReadOnlyList<PersonPresence>>(Room: null)
 {
     private const int UsersMax = 500;
 
@@ -12,7 +13,9 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users) : Reques
     public int Unknown { get; init; }
 
     public override Rejection? Validate(Caller caller) =>
-        caller.IsTrusted || Users.Count + Unknown is >= 1 and <= UsersMax ? null : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
+        caller.IsTrusted || Users.Count + Unknown is >= 1 and <= UsersMax
+            ? null
+            : Rejection.Invalid("users", $"presence needs 1 to {UsersMax} users.");
 
     public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
         Result.Of(await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false));

@@ -9,7 +9,8 @@ internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
 
     public override async Task<Result<RoomInfo?>> HandleAsync(RequestContext context)
     {
-        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied) return denied;
+        if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
+            return denied;
         return await context.Host.Store.DescribeAsync(Room!).ConfigureAwait(false) is { } found
             ? Result.Of(found is [var room] ? room with { IsForAdmin = context.Caller.IsAdmin } : null)
             : Rejections.DatabaseUnavailable();

@@ -29,14 +29,17 @@ internal sealed class RoomScroll(RequestContext context, Func<string, int, Task<
         var found = new List<RoomInfo>();
         for (var count = 0; count < ReadMax; count += ReadAtOnce)
         {
-            if (await read(last, ReadAtOnce).ConfigureAwait(false) is not { } rooms) return Rejections.DatabaseUnavailable();
+            if (await read(last, ReadAtOnce).ConfigureAwait(false) is not { } rooms)
+                return Rejections.DatabaseUnavailable();
             foreach (var some in rooms.Where(Matches).Chunk(Math.Max(limit, AskedAtOnceMin)))
             {
                 found.AddRange((await AllowedAsync(some).ConfigureAwait(false)).Take(limit - found.Count));
-                if (found.Count == limit) return Result.Of(new DirectoryPage(found, found[^1].Room));
+                if (found.Count == limit)
+                    return Result.Of(new DirectoryPage(found, found[^1].Room));
             }
 
-            if (rooms.Count < ReadAtOnce) return Result.Of(new DirectoryPage(found, ""));
+            if (rooms.Count < ReadAtOnce)
+                return Result.Of(new DirectoryPage(found, ""));
             last = rooms[^1].Room;
         }
 
@@ -46,8 +49,11 @@ internal sealed class RoomScroll(RequestContext context, Func<string, int, Task<
 
     private async Task<IEnumerable<RoomInfo>> AllowedAsync(RoomInfo[] rooms)
     {
-        if (context.Authorizer is not { } authorizer) return rooms;
-        var allowed = await authorizer.AllowedAsync(context.Caller, Effects, rooms.Select(room => room.Room), AsAdmin).ConfigureAwait(false);
+        if (context.Authorizer is not { } authorizer)
+            return rooms;
+        var allowed = await authorizer
+            .AllowedAsync(context.Caller, Effects, rooms.Select(room => room.Room), AsAdmin)
+            .ConfigureAwait(false);
         return rooms.Where(room => allowed.Contains(room.Room));
     }
 }

@@ -11,7 +11,8 @@ namespace ActorCluster.Commands;
 /// <param name="Number">Of the piece, from 1.</param>
 /// <param name="Text">What is added.</param>
 /// <param name="IsLast">The message is complete with it.</param>
-internal sealed record AppendRequest(string Room, long Of, long Number, string Text, bool IsLast) : Request<Nothing>(Room)
+internal sealed record AppendRequest(string Room, long Of, long Number, string Text, bool IsLast)
+    : Request<Nothing>(Room)
 {
     private const int PiecesMax = 100_000;
 
@@ -26,14 +27,21 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unknown) return unknown;
+        if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unknown)
+            return unknown;
         var (piece, rejection) = await FilteredAsync(context).ConfigureAwait(false);
-        if (rejection is not null) return rejection;
+        if (rejection is not null)
+            return rejection;
 
         var user = context.Caller.User;
-        var reply = await ExecuteAsync(context, new AppendCommand(user, Of, piece) { IsStored = true }).ConfigureAwait(false);
+        var reply = await ExecuteAsync(context, new AppendCommand(user, Of, piece) { IsStored = true })
+            .ConfigureAwait(false);
         if (IsLast && reply.Refusal is RoomRefusal.None or RoomRefusal.NotOpen)
-            reply = await ExecuteAsync(context, new EndStreamCommand(user, Of, StreamState.Complete) { Version = Number }).ConfigureAwait(false);
+            reply = await ExecuteAsync(
+                    context,
+                    new EndStreamCommand(user, Of, StreamState.Complete) { Version = Number }
+                )
+                .ConfigureAwait(false);
         return reply.Refusal == RoomRefusal.None ? Result.Of(default(Nothing)) : Rejections.Of(reply, Room!);
     }
 
@@ -44,11 +52,14 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     private async Task<Result<Piece>> FilteredAsync(RequestContext context)
     {
         var piece = new Piece(Number, Piece.KeepAll, Text);
-        if (context.Filters is not { } filters || Text.Length == 0) return Result.Of(piece);
+        if (context.Filters is not { } filters || Text.Length == 0)
+            return Result.Of(piece);
         if (await context.Host.Store.DraftAsync(Room!, Of, context.Caller.User).ConfigureAwait(false) is not { } stored)
             return Rejections.DatabaseUnavailable();
-        if (stored is not [var draft] || draft.Version >= Number) return Result.Of(piece with { Text = "" });
-        if (draft.With(piece) is not { } grown) return Rejections.Of(RoomRefusal.WrongPiece, Room!);
+        if (stored is not [var draft] || draft.Version >= Number)
+            return Result.Of(piece with { Text = "" });
+        if (draft.With(piece) is not { } grown)
+            return Rejections.Of(RoomRefusal.WrongPiece, Room!);
 
         var message = new OutgoingMessage(Room!, context.Caller.User, grown.Text) { EditOf = Of, IsPartial = true };
         var (passed, rejection) = await filters.CheckChangeAsync(message, context).ConfigureAwait(false);

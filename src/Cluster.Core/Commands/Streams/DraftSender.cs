@@ -28,7 +28,9 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     {
         var isStored = text != _stored && Stopwatch.GetElapsedTime(_storedAt) >= s_storeEvery;
         var refusal = await SendAsync(Text, text, isStored, cancel).ConfigureAwait(false);
-        return refusal == RoomRefusal.WrongPiece ? await SendAsync("", text, isStored, cancel).ConfigureAwait(false) : refusal;
+        return refusal == RoomRefusal.WrongPiece
+            ? await SendAsync("", text, isStored, cancel).ConfigureAwait(false)
+            : refusal;
     }
 
     /// <summary>The reply's sequence number is 0 unless this call has ended the message.</summary>
@@ -36,9 +38,15 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     {
         while (true)
         {
-            var reply = await CallAsync(new EndStreamCommand(user, seq, how) { Version = _taken.Version }, cancel).ConfigureAwait(false);
-            if (reply.Refusal != RoomRefusal.WrongPiece) return reply;
-            if (await SendAsync("", Text, isStored: true, cancel).ConfigureAwait(false) is not RoomRefusal.None and var refusal)
+            var reply = await CallAsync(new EndStreamCommand(user, seq, how) { Version = _taken.Version }, cancel)
+                .ConfigureAwait(false);
+            if (reply.Refusal != RoomRefusal.WrongPiece)
+                return reply;
+            if (
+                await SendAsync("", Text, isStored: true, cancel).ConfigureAwait(false)
+                is not RoomRefusal.None
+                    and var refusal
+            )
                 return reply with { Refusal = refusal };
         }
     }
@@ -47,9 +55,11 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     {
         var append = new AppendCommand(user, seq, Piece.Between(before, text, ++_version)) { IsStored = isStored };
         var refusal = (await CallAsync(append, cancel).ConfigureAwait(false)).Refusal;
-        if (refusal != RoomRefusal.None) return refusal;
+        if (refusal != RoomRefusal.None)
+            return refusal;
         _taken = new Draft(_version, text);
-        if (isStored) (_stored, _storedAt) = (text, Stopwatch.GetTimestamp());
+        if (isStored)
+            (_stored, _storedAt) = (text, Stopwatch.GetTimestamp());
         return refusal;
     }
 

@@ -29,17 +29,21 @@ internal sealed class PieceBuffer
     public string Text()
     {
         string text;
-        lock (_text) text = _text.ToString(0, _text.Length - (_text.Length > 0 && char.IsHighSurrogate(_text[^1]) ? 1 : 0));
+        lock (_text)
+            text = _text.ToString(0, _text.Length - (_text.Length > 0 && char.IsHighSurrogate(_text[^1]) ? 1 : 0));
         return ChatNames.HasHalfPair(text) ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) : text;
     }
 
     /// <summary>Returns when there is more, or after the time.</summary>
     public async Task ChangedAsync(TimeSpan within, CancellationToken cancel)
     {
-        if (_changes.Reader.TryRead(out _)) return;
+        if (_changes.Reader.TryRead(out _))
+            return;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         patience.CancelAfter(within);
-        await ((Task)_changes.Reader.ReadAsync(patience.Token).AsTask()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)_changes.Reader.ReadAsync(patience.Token).AsTask()).ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing
+        );
         cancel.ThrowIfCancellationRequested();
     }
 
@@ -49,7 +53,8 @@ internal sealed class PieceBuffer
         {
             await foreach (var piece in pieces.WithCancellation(stop).ConfigureAwait(false))
             {
-                if (stop.IsCancellationRequested || !TryAdd(piece ?? "")) break;
+                if (stop.IsCancellationRequested || !TryAdd(piece ?? ""))
+                    break;
             }
         }
         catch (Exception cause)
@@ -64,7 +69,8 @@ internal sealed class PieceBuffer
     private bool TryAdd(string piece)
     {
         Volatile.Write(ref _grewAt, Stopwatch.GetTimestamp()); // An empty piece shows that the source is alive.
-        if (piece.Length == 0) return true;
+        if (piece.Length == 0)
+            return true;
         lock (_text)
         {
             var room = Draft.CharactersMax - _text.Length;

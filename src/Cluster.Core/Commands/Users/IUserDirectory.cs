@@ -21,10 +21,19 @@ public interface IUserDirectory
     /// Describes up to 1,000 users by their ids, and leaves out those that it does not know. These are shown with the display name
     /// of their last sign-in. Implement it also to save one call of <see cref="ResolveAsync"/> for each user of a list.
     /// </summary>
-    ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(ClaimsPrincipal caller, IReadOnlyList<string> ids, CancellationToken cancel) => new([]);
+    ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
+        ClaimsPrincipal caller,
+        IReadOnlyList<string> ids,
+        CancellationToken cancel
+    ) => new([]);
 
     /// <summary>Returns up to <paramref name="limit"/> users that match what the caller has typed. By default it finds none.</summary>
-    ValueTask<IReadOnlyList<UserProfile>> SearchAsync(ClaimsPrincipal caller, string text, int limit, CancellationToken cancel) => new([]);
+    ValueTask<IReadOnlyList<UserProfile>> SearchAsync(
+        ClaimsPrincipal caller,
+        string text,
+        int limit,
+        CancellationToken cancel
+    ) => new([]);
 }
 
 /// <summary>How a user is shown to others.</summary>

@@ -24,12 +24,20 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     {
         var described = names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false) : [];
         var ids = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var exact in described.Select(profile => profile.Id).Intersect(names)) ids[exact] = exact;
+        foreach (var exact in described.Select(profile => profile.Id).Intersect(names))
+            ids[exact] = exact;
         var limits = new ParallelOptions { MaxDegreeOfParallelism = CallsAtOnce };
-        await Parallel.ForEachAsync(names.Except(ids.Keys), limits, async (name, _) =>
-        {
-            if (await AskAsync((directory, cancel) => IdOfAsync(directory, caller, name, cancel)).ConfigureAwait(false) is { } id) ids[name] = id;
-        }).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(names.Except(ids.Keys), limits, async (name, _) =>
+            {
+                if (
+                    await AskAsync((directory, cancel) => IdOfAsync(directory, caller, name, cancel))
+                        .ConfigureAwait(false) is
+                    { } id
+                )
+                    ids[name] = id;
+            })
+            .ConfigureAwait(false);
         return ids;
     }
 
@@ -39,18 +47,28 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     public Task<IReadOnlyList<UserProfile>> SearchAsync(Caller caller, string text, int limit) =>
         AskAsync((directory, cancel) => directory.SearchAsync(caller.Principal!, text, limit, cancel).AsTask());
 
-    private static async Task<string?> IdOfAsync(IUserDirectory directory, Caller caller, string name, CancellationToken cancel) =>
-        await directory.ResolveAsync(caller.Principal!, name.Trim(), cancel).ConfigureAwait(false) is { } id ? ChatNames.User(id) : null;
+    private static async Task<string?> IdOfAsync(
+        IUserDirectory directory,
+        Caller caller,
+        string name,
+        CancellationToken cancel
+    ) =>
+        await directory.ResolveAsync(caller.Principal!, name.Trim(), cancel).ConfigureAwait(false) is { } id
+            ? ChatNames.User(id)
+            : null;
 
     private async Task<T> AskAsync<T>(Func<IUserDirectory, CancellationToken, Task<T>> ask)
     {
         try
         {
-            return await _calls.RunAsync((scope, cancel) => ask(scope.GetRequiredService<IUserDirectory>(), cancel)).ConfigureAwait(false);
+            return await _calls
+                .RunAsync((scope, cancel) => ask(scope.GetRequiredService<IUserDirectory>(), cancel))
+                .ConfigureAwait(false);
         }
         catch (Exception cause)
         {
-            if (_calls.IsTimeToReport()) log.DirectoryFailed(cause);
+            if (_calls.IsTimeToReport())
+                log.DirectoryFailed(cause);
             throw new HostException(HostFailure.Unavailable, "The user directory does not answer; ask again.");
         }
     }

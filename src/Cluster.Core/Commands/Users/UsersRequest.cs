@@ -8,7 +8,8 @@ namespace ActorCluster.Commands;
 /// <param name="Ids">Resolved by the transport, so none that the directory hides from the caller. Empty for a search.</param>
 /// <param name="Text">Null unless it is a search.</param>
 /// <param name="Limit">Of a search.</param>
-internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, long Limit) : Request<IReadOnlyList<UserProfile>>(Room: null)
+internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, long Limit)
+    : Request<IReadOnlyList<UserProfile>>(Room: null)
 {
     private const int IdsMax = 500;
     private const int UrlCharactersMax = 1_000;
@@ -26,10 +27,13 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
 
     public override async Task<Result<IReadOnlyList<UserProfile>>> HandleAsync(RequestContext context)
     {
-        if (context.Caller.Guest is { } link) return await ForGuestAsync(context, link).ConfigureAwait(false);
+        if (context.Caller.Guest is { } link)
+            return await ForGuestAsync(context, link).ConfigureAwait(false);
         if (Text is not null)
         {
-            var found = context.Users is null ? [] : await context.Users.SearchAsync(context.Caller, Text.Trim(), (int)Limit).ConfigureAwait(false);
+            var found = context.Users is null
+                ? []
+                : await context.Users.SearchAsync(context.Caller, Text.Trim(), (int)Limit).ConfigureAwait(false);
             return Shown(found.Take((int)Limit));
         }
 
@@ -40,29 +44,46 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
     private async Task<Result<IReadOnlyList<UserProfile>>> ForGuestAsync(RequestContext context, GuestLink link)
     {
         var conference = ConferenceKey.Of(link.Conference);
-        if ((await context.AllowedAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0) return Shown([]);
-        var standing = await context.Host.MembershipAsync(conference, context.Caller.User, withState: true).ConfigureAwait(false);
+        if ((await context.AllowedAsync(RoomEffects.Read, [conference]).ConfigureAwait(false)).Count == 0)
+            return Shown([]);
+        var standing = await context
+            .Host.MembershipAsync(conference, context.Caller.User, withState: true)
+            .ConfigureAwait(false);
         if (standing is { JoinedSeq: > 0, Conference.Plan.IsWebinar: true }) // A guest's own view only counts the audience.
             standing = await context.Host.MembershipAsync(conference, "", withState: true).ConfigureAwait(false);
-        var here = standing.Conference?.People.Where(person => person.Standing == PersonStanding.Here).Select(person => person.Name) ?? [];
-        return Ids.Intersect(here).ToList() is { Count: > 0 } ids ? await DescribeAsync(context, ids).ConfigureAwait(false) : Shown([]);
+        var here = standing
+            .Conference?.People.Where(person => person.Standing == PersonStanding.Here)
+            .Select(person => person.Name)
+            ?? [];
+        return Ids.Intersect(here).ToList() is { Count: > 0 } ids
+            ? await DescribeAsync(context, ids).ConfigureAwait(false)
+            : Shown([]);
     }
 
-    private static async Task<Result<IReadOnlyList<UserProfile>>> DescribeAsync(RequestContext context, IReadOnlyList<string> ids)
+    private static async Task<Result<IReadOnlyList<UserProfile>>> DescribeAsync(
+        RequestContext context,
+        IReadOnlyList<string> ids
+    )
     {
-        var described = context.Users is null ? [] : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
+        var described = context.Users is null
+            ? []
+            : await context.Users.DescribeAsync(context.Caller, ids).ConfigureAwait(false);
         var profiles = described.IntersectBy(ids, profile => profile.Id).ToList();
-        if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others) return Shown(profiles);
-        if (await context.Host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored) return Rejections.DatabaseUnavailable();
+        if (ids.Except(profiles.Select(profile => profile.Id)).ToList() is not { Count: > 0 } others)
+            return Shown(profiles);
+        if (await context.Host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
+            return Rejections.DatabaseUnavailable();
         return Shown(profiles.Concat(stored.Select(known => new UserProfile(known.User, known.Name))));
     }
 
-    private static Result<IReadOnlyList<UserProfile>> Shown(IEnumerable<UserProfile> profiles) => Result.Of<IReadOnlyList<UserProfile>>(
-    [
-        .. profiles.Select(profile => profile with
-        {
-            DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
-            AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
-        }),
-    ]);
+    private static Result<IReadOnlyList<UserProfile>> Shown(IEnumerable<UserProfile> profiles) =>
+        Result.Of<IReadOnlyList<UserProfile>>([
+            .. profiles.Select(profile =>
+                profile with
+                {
+                    DisplayName = DisplayNames.Clean(profile.DisplayName ?? ""),
+                    AvatarUrl = profile.AvatarUrl is { Length: <= UrlCharactersMax } url ? url : "",
+                }
+            ),
+        ]);
 }

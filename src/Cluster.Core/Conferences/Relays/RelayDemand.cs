@@ -16,7 +16,11 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
     /// <summary>How many streams come from other servers.</summary>
     public int Count
     {
-        get { lock (_lock) return _links.Values.Sum(link => link.Count); }
+        get
+        {
+            lock (_lock)
+                return _links.Values.Sum(link => link.Count);
+        }
     }
 
     /// <summary>Sets all that a participant receives, after the relays for it are there.</summary>
@@ -24,19 +28,33 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
     /// <param name="origins">The server of each stream; 0 for this one.</param>
     /// <param name="small">The senders of whose cameras the small picture is enough.</param>
     /// <exception cref="MediaException">As <see cref="IMediaServer.SubscribeAsync"/>.</exception>
-    public async Task<MediaOffer> SubscribeAsync(string person, IReadOnlyDictionary<MediaStream, long> origins, IReadOnlyList<string> small)
+    public async Task<MediaOffer> SubscribeAsync(
+        string person,
+        IReadOnlyDictionary<MediaStream, long> origins,
+        IReadOnlyList<string> small
+    )
     {
-        if (origins.Count > MediaStream.ReceivedMax) throw MediaStream.TooMany(origins.Count);
+        if (origins.Count > MediaStream.ReceivedMax)
+            throw MediaStream.TooMany(origins.Count);
         List<Wish> wishes =
         [
-            .. origins.Where(stream => stream.Value != 0)
-                .Select(stream => new Wish(stream.Value, stream.Key, stream.Key.Kind == MediaKind.Camera && small.Contains(stream.Key.Person))),
+            .. origins
+                .Where(stream => stream.Value != 0)
+                .Select(stream => new Wish(
+                    stream.Value,
+                    stream.Key,
+                    stream.Key.Kind == MediaKind.Camera && small.Contains(stream.Key.Person)
+                )),
         ];
         var rounds = Set(person, wishes);
-        await ((Task)Task.WhenAll(rounds.Values)).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)Task.WhenAll(rounds.Values))
+            .WaitAsync(s_patience)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         // Without a round, a relay may be that of a sender's former connection.
-        var current = origins.Where(stream => stream.Value == 0 || rounds.GetValueOrDefault(stream.Value) is { IsCompleted: true, Result: true });
+        var current = origins.Where(stream =>
+            stream.Value == 0 || rounds.GetValueOrDefault(stream.Value) is { IsCompleted: true, Result: true }
+        );
         return await server.SubscribeAsync(room, person, current.ToDictionary()).ConfigureAwait(false);
     }
 
@@ -48,13 +66,15 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
         lock (_lock)
         {
             _isClosed = true;
-            foreach (var person in _wishes.Keys.ToList()) Forget(person);
+            foreach (var person in _wishes.Keys.ToList())
+                Forget(person);
         }
     }
 
     public void AskForKeyFrame(long origin, string source)
     {
-        lock (_lock) _links.GetValueOrDefault(origin)?.AskForKeyFrame(source);
+        lock (_lock)
+            _links.GetValueOrDefault(origin)?.AskForKeyFrame(source);
     }
 
     /// <summary>Returns the next round of each origin of the new wishes.</summary>
@@ -63,16 +83,23 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
         lock (_lock)
         {
             _wishes.Remove(person, out var former);
-            if (_isClosed) wishes = [];
-            if (wishes.Count > 0) _wishes[person] = wishes;
-            foreach (var origin in (former ?? []).Select(wish => wish.Origin).Distinct()) _ = _links.GetValueOrDefault(origin)?.ReconcileAsync();
-            return wishes.Select(wish => wish.Origin).Distinct().ToDictionary(origin => origin, origin => LinkTo(origin).ReconcileAsync());
+            if (_isClosed)
+                wishes = [];
+            if (wishes.Count > 0)
+                _wishes[person] = wishes;
+            foreach (var origin in (former ?? []).Select(wish => wish.Origin).Distinct())
+                _ = _links.GetValueOrDefault(origin)?.ReconcileAsync();
+            return wishes
+                .Select(wish => wish.Origin)
+                .Distinct()
+                .ToDictionary(origin => origin, origin => LinkTo(origin).ReconcileAsync());
         }
     }
 
     private RelayLink LinkTo(long origin)
     {
-        if (_links.TryGetValue(origin, out var known)) return known;
+        if (_links.TryGetValue(origin, out var known))
+            return known;
         var link = _links[origin] = new RelayLink(room, origin, server, peers);
         _ = Task.Run(() => link.RunAsync(() => WantedOf(origin), () => TryEnd(origin)));
         return link;
@@ -82,14 +109,18 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
     {
         lock (_lock)
         {
-            return _wishes.Values.SelectMany(wishes => wishes).Where(wish => wish.Origin == origin).GroupBy(wish => wish.Stream)
+            return _wishes
+                .Values.SelectMany(wishes => wishes)
+                .Where(wish => wish.Origin == origin)
+                .GroupBy(wish => wish.Stream)
                 .ToDictionary(same => same.Key, same => same.All(wish => wish.IsSmall));
         }
     }
 
     private bool TryEnd(long origin)
     {
-        lock (_lock) return WantedOf(origin).Count == 0 && _links.Remove(origin);
+        lock (_lock)
+            return WantedOf(origin).Count == 0 && _links.Remove(origin);
     }
 
     private readonly record struct Wish(long Origin, MediaStream Stream, bool IsSmall);

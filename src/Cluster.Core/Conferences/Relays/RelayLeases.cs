@@ -19,7 +19,8 @@ internal sealed class RelayLeases(string room, IRelayServer server, TimeProvider
     {
         _renewedAt[call.Receiver] = time.GetTimestamp();
         await server.ForwardAsync(room, call.Receiver, call.Targets).ConfigureAwait(false);
-        if (call.Targets.Count == 0) _renewedAt.TryRemove(call.Receiver, out _);
+        if (call.Targets.Count == 0)
+            _renewedAt.TryRemove(call.Receiver, out _);
         await MediaAttempt.TryAsync(() => server.RefreshAsync(room, call.KeyFrames)).ConfigureAwait(false);
         var wanted = call.Wanted.ToHashSet();
         return new RelayReply([.. server.SourcesIn(room).Where(source => wanted.Contains(source.Stream))]);
@@ -30,7 +31,8 @@ internal sealed class RelayLeases(string room, IRelayServer server, TimeProvider
     {
         foreach (var lease in _renewedAt.Where(lease => time.GetElapsedTime(lease.Value) > Duration))
         {
-            if (await MediaAttempt.TryAsync(() => server.ForwardAsync(room, lease.Key, [])).ConfigureAwait(false)) _renewedAt.TryRemove(lease);
+            if (await MediaAttempt.TryAsync(() => server.ForwardAsync(room, lease.Key, [])).ConfigureAwait(false))
+                _renewedAt.TryRemove(lease);
         }
     }
 }

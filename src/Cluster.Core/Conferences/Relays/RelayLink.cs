@@ -42,7 +42,8 @@ internal sealed class RelayLink
 
     public void AskForKeyFrame(string source)
     {
-        lock (_lock) _keyFrames.Add(source);
+        lock (_lock)
+            _keyFrames.Add(source);
         _wakeUps.Writer.TryWrite(true);
     }
 
@@ -65,8 +66,7 @@ internal sealed class RelayLink
             }
 
             round.SetResult(await TryRoundAsync(wanted(), keyFrames).ConfigureAwait(false));
-        }
-        while (Count > 0 || !tryEnd());
+        } while (Count > 0 || !tryEnd());
         _nextRound.SetResult(false);
     }
 
@@ -78,8 +78,10 @@ internal sealed class RelayLink
         }
         catch (MediaException failure)
         {
-            if (wanted.Count == 0) _relays = []; // The room is ending.
-            else if (failure.Kind is MediaFailure.Refused or MediaFailure.Full) _peers.ReportFailure(_room, _origin, failure.Message);
+            if (wanted.Count == 0)
+                _relays = []; // The room is ending.
+            else if (failure.Kind is MediaFailure.Refused or MediaFailure.Full)
+                _peers.ReportFailure(_room, _origin, failure.Message);
             return false;
         }
     }
@@ -89,21 +91,37 @@ internal sealed class RelayLink
     {
         var call = new RelayCall(_room, _peers.Self, [.. wanted.Keys], TargetsFor(wanted), keyFrames);
         var reply = await AskAsync(call).ConfigureAwait(false);
-        if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0) return false; // The relays may well be flowing.
+        if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0)
+            return false; // The relays may well be flowing.
 
         var targets = await _server.ReceiveAsync(_room, _origin, reply.Sources).ConfigureAwait(false);
-        _relays = [.. reply.Sources.Join(targets, source => source.Id, target => target.Source, (source, target) => (source.Stream, target))];
+        _relays =
+        [
+            .. reply.Sources.Join(
+                targets,
+                source => source.Id,
+                target => target.Source,
+                (source, target) => (source.Stream, target)
+            ),
+        ];
         var next = call with { Targets = TargetsFor(wanted), KeyFrames = [] };
-        if (next.Targets.Except(call.Targets).Any()) await AskAsync(next).ConfigureAwait(false);
+        if (next.Targets.Except(call.Targets).Any())
+            await AskAsync(next).ConfigureAwait(false);
         return true;
     }
 
     private async Task<RelayReply> AskAsync(RelayCall call)
     {
         var reply = await _peers.AskAsync(_origin, call).ConfigureAwait(false);
-        return reply.Failure is MediaFailure.Refused or MediaFailure.Full ? throw new MediaException(reply.Failure.Value, reply.Text) : reply;
+        return reply.Failure is MediaFailure.Refused or MediaFailure.Full
+            ? throw new MediaException(reply.Failure.Value, reply.Text)
+            : reply;
     }
 
     private List<RelayTarget> TargetsFor(IReadOnlyDictionary<MediaStream, bool> wanted) =>
-        [.. _relays.Where(relay => wanted.ContainsKey(relay.Stream)).Select(relay => relay.Target with { IsSmall = wanted[relay.Stream] })];
+        [
+            .. _relays
+                .Where(relay => wanted.ContainsKey(relay.Stream))
+                .Select(relay => relay.Target with { IsSmall = wanted[relay.Stream] }),
+        ];
 }

@@ -15,10 +15,14 @@ internal sealed class RelayPeers(NodeState node, long self, Action<IEntityMessag
 
     public async Task<RelayReply> AskAsync(long origin, RelayCall call)
     {
-        if (node.AddressOf(origin) is not { } address) return new RelayReply([], MediaFailure.NotThere);
+        if (node.AddressOf(origin) is not { } address)
+            return new RelayReply([], MediaFailure.NotThere);
         try
         {
-            return await MediaKeeperActor.At(node.System!, address).Ask<RelayReply>(call, s_answerWithin).ConfigureAwait(false);
+            return await MediaKeeperActor
+                .At(node.System!, address)
+                .Ask<RelayReply>(call, s_answerWithin)
+                .ConfigureAwait(false);
         }
         catch (AskTimeoutException)
         {

@@ -19,14 +19,22 @@ internal interface IClientKind
     /// <exception cref="InvalidDataException">It cannot be read.</exception>
     NamedJson Upgraded(NamedJson stored);
 
-    ValueTask<bool> MaySendAsync(IServiceProvider scope, ClaimsPrincipal user, string id, object command, CancellationToken cancel);
+    ValueTask<bool> MaySendAsync(
+        IServiceProvider scope,
+        ClaimsPrincipal user,
+        string id,
+        object command,
+        CancellationToken cancel
+    );
 
     ValueTask<bool> MayWatchAsync(IServiceProvider scope, ClaimsPrincipal user, string id, CancellationToken cancel);
 }
 
 /// <inheritdoc />
-internal sealed class ClientKind<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, JsonSerializerOptions json)
-    : IClientKind
+internal sealed class ClientKind<TState, TCommand, TEvent>(
+    EntityKind<TState, TCommand, TEvent> kind,
+    JsonSerializerOptions json
+) : IClientKind
     where TState : notnull
     where TCommand : class
     where TEvent : class
@@ -44,18 +52,30 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(EntityKind<TState, TC
         catch (InvalidDataException cause)
         {
             // Any other exception is of the application's constructors or converters, and its text is not meant for clients.
-            throw cause.InnerException as JsonException ?? new JsonException(
-                cause.InnerException is null ? cause.Message : "One of its values is not accepted.", cause);
+            throw cause.InnerException as JsonException
+                ?? new JsonException(
+                    cause.InnerException is null ? cause.Message : "One of its values is not accepted.",
+                    cause
+                );
         }
     }
 
     public NamedJson Upgraded(NamedJson stored) => kind.Events.Write(kind.ReadEvent(stored)).Written;
 
-    public ValueTask<bool> MaySendAsync(IServiceProvider scope, ClaimsPrincipal user, string id, object command, CancellationToken cancel) =>
-        PolicyOf(scope).MaySendAsync(user, id, (TCommand)command, cancel);
+    public ValueTask<bool> MaySendAsync(
+        IServiceProvider scope,
+        ClaimsPrincipal user,
+        string id,
+        object command,
+        CancellationToken cancel
+    ) => PolicyOf(scope).MaySendAsync(user, id, (TCommand)command, cancel);
 
-    public ValueTask<bool> MayWatchAsync(IServiceProvider scope, ClaimsPrincipal user, string id, CancellationToken cancel) =>
-        PolicyOf(scope).MayWatchAsync(user, id, cancel);
+    public ValueTask<bool> MayWatchAsync(
+        IServiceProvider scope,
+        ClaimsPrincipal user,
+        string id,
+        CancellationToken cancel
+    ) => PolicyOf(scope).MayWatchAsync(user, id, cancel);
 
     private static IEntityPolicy<TState, TCommand, TEvent> PolicyOf(IServiceProvider scope) =>
         scope.GetRequiredService<IEntityPolicy<TState, TCommand, TEvent>>();
@@ -77,7 +97,8 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         foreach (var property in type.Properties)
         {
-            if (property.AssociatedParameter is { IsNullable: true, IsMemberInitializer: false }) property.IsRequired = false;
+            if (property.AssociatedParameter is { IsNullable: true, IsMemberInitializer: false })
+                property.IsRequired = false;
         }
     }
 }

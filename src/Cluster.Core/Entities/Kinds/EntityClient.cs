@@ -4,7 +4,8 @@ using Akka.Persistence.Query;
 namespace ActorCluster.Entities;
 
 /// <inheritdoc cref="IEntities{TState, TCommand, TEvent}" />
-internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature kinds) : IEntities<TState, TCommand, TEvent>
+internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature kinds)
+    : IEntities<TState, TCommand, TEvent>
     where TState : notnull
     where TCommand : class
     where TEvent : class
@@ -12,18 +13,26 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     private readonly EntityKind<TState, TCommand, TEvent> _kind = kinds.Find<EntityKind<TState, TCommand, TEvent>>()
         ?? throw new InvalidOperationException(
             $"No kind of entity has the types {typeof(TState).Name}, {typeof(TCommand).Name} and {typeof(TEvent).Name}. "
-            + "Call WithEntities inside AddAkka.");
+                + "Call WithEntities inside AddAkka."
+        );
 
     private readonly EntityCalls _calls = kinds.Host.Calls;
     private readonly CommandIds _ids = new();
 
     public Task<EntityReply> SendAsync(
-        string id, TCommand command, string? user = null, Guid? once = null, CancellationToken cancel = default)
+        string id,
+        TCommand command,
+        string? user = null,
+        Guid? once = null,
+        CancellationToken cancel = default
+    )
     {
         var key = KeyOf(id);
         ArgumentNullException.ThrowIfNull(command);
-        if (user is not null) EntityLimits.ExpectName(user, nameof(user));
-        if (once == Guid.Empty) throw new ArgumentException("The empty Guid is no idempotency key. Give null for none.", nameof(once));
+        if (user is not null)
+            EntityLimits.ExpectName(user, nameof(user));
+        if (once == Guid.Empty)
+            throw new ArgumentException("The empty Guid is no idempotency key. Give null for none.", nameof(once));
         NamedJson written;
         try
         {
@@ -35,12 +44,21 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         }
 
         var commandId = once is { } given ? CommandIds.Of(given.ToByteArray(bigEndian: true)) : _ids.Next();
-        return SendAsync(new JsonCall(key, _calls.NextNumber(), commandId, written, user), reusesId: once is null, cancel);
+        return SendAsync(
+            new JsonCall(key, _calls.NextNumber(), commandId, written, user),
+            reusesId: once is null,
+            cancel
+        );
     }
 
-    public Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default) => GetByKeyAsync(KeyOf(id), cancel);
+    public Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default) =>
+        GetByKeyAsync(KeyOf(id), cancel);
 
-    public IAsyncEnumerable<EntityEntry<TEvent>> ListenAsync(string id, long after = 0, CancellationToken cancel = default)
+    public IAsyncEnumerable<EntityEntry<TEvent>> ListenAsync(
+        string id,
+        long after = 0,
+        CancellationToken cancel = default
+    )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         return ListenByKeyAsync(KeyOf(id), after, cancel);
@@ -50,22 +68,40 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     {
         ArgumentNullException.ThrowIfNull(envelope);
         var key = EntityKind.KeyOfPersistenceId(envelope.PersistenceId);
-        if (!_kind.Has(key)) return null;
+        if (!_kind.Has(key))
+            return null;
         return envelope.Event is JsonEvent stored
             ? EntryOf(key, stored.ToItem(envelope.SequenceNr))
             : throw Failure(key, JournalEvent.Unknown(envelope.Event), isCommand: false);
     }
 
-    private static EntityException Failure(string key, Exception cause, bool isCommand) => cause is HostException failure
-        ? new EntityException(failure.Message, isCommand && failure.MayHaveTakenEffect, failure.IsRetryable, failure)
-        : new EntityException($"Entity {EntityKind.Describe(key)} cannot be read: {cause.Message}", false, false, cause);
+    private static EntityException Failure(string key, Exception cause, bool isCommand) =>
+        cause is HostException failure
+            ? new EntityException(
+                failure.Message,
+                isCommand && failure.MayHaveTakenEffect,
+                failure.IsRetryable,
+                failure
+            )
+            : new EntityException(
+                $"Entity {EntityKind.Describe(key)} cannot be read: {cause.Message}",
+                false,
+                false,
+                cause
+            );
 
-    private static async Task<JsonResult> ResultAsync(string key, Task<JsonResult> answer, bool isCommand, CancellationToken cancel)
+    private static async Task<JsonResult> ResultAsync(
+        string key,
+        Task<JsonResult> answer,
+        bool isCommand,
+        CancellationToken cancel
+    )
     {
         try
         {
             var result = await answer.WaitAsync(cancel).ConfigureAwait(false);
-            return result.Error is null ? result
+            return result.Error is null
+                ? result
                 : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
         }
         catch (HostException failure)
@@ -83,8 +119,10 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     private async Task<EntityReply> SendAsync(JsonCall call, bool reusesId, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
-        var result = await ResultAsync(call.Key, _calls.CallAsync<JsonResult>(call), isCommand: true, cancel).ConfigureAwait(false);
-        if (reusesId) _ids.Answered(call.Id);
+        var result = await ResultAsync(call.Key, _calls.CallAsync<JsonResult>(call), isCommand: true, cancel)
+            .ConfigureAwait(false);
+        if (reusesId)
+            _ids.Answered(call.Id);
         return new EntityReply(result.Seq, result.Rejection);
     }
 
@@ -103,13 +141,21 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     }
 
     private async IAsyncEnumerable<EntityEntry<TEvent>> ListenByKeyAsync(
-        string key, long after, [EnumeratorCancellation] CancellationToken cancel)
+        string key,
+        long after,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        using var reader = new RelayReader<JsonItem>(kinds.Relays, key, await StartAsync(key, after, cancel).ConfigureAwait(false));
+        using var reader = new RelayReader<JsonItem>(
+            kinds.Relays,
+            key,
+            await StartAsync(key, after, cancel).ConfigureAwait(false)
+        );
         var items = reader.ReadAsync(cancel).GetAsyncEnumerator(cancel);
         await using (items.ConfigureAwait(false))
         {
-            while (await MoveNextAsync().ConfigureAwait(false)) yield return EntryOf(key, items.Current);
+            while (await MoveNextAsync().ConfigureAwait(false))
+                yield return EntryOf(key, items.Current);
         }
 
         async ValueTask<bool> MoveNextAsync()

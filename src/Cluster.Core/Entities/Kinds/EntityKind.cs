@@ -60,7 +60,9 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         Events = new JsonCodec<TEvent>(_json, "event");
         InitialJson = WriteState(rules.Initial).Json;
         if (rules.TimerOf(rules.Initial) is not null)
-            throw new InvalidOperationException("The initial state cannot have a timer, since every id has that state. Let an event set it.");
+            throw new InvalidOperationException(
+                "The initial state cannot have a timer, since every id has that state. Let an event set it."
+            );
         var shape = Encoding.UTF8.GetBytes(_json.GetJsonSchemaAsNode(typeof(TState)).ToJsonString());
         StateVersion = $"{rules.StateVersion}:{Convert.ToHexStringLower(SHA256.HashData(shape), 0, 8)}";
     }
@@ -92,8 +94,12 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     /// <summary>Reads a stored event, of this version or an older one.</summary>
     /// <exception cref="InvalidDataException">It is unknown, or does not fit its type.</exception>
-    public TEvent ReadEvent(NamedJson stored) => Events.Read(stored) ?? Upgrade(stored)
-        ?? throw new InvalidDataException($"No event is named '{stored.Name}'. Update this node, or read that name in Upgrade.");
+    public TEvent ReadEvent(NamedJson stored) =>
+        Events.Read(stored)
+        ?? Upgrade(stored)
+        ?? throw new InvalidDataException(
+            $"No event is named '{stored.Name}'. Update this node, or read that name in Upgrade."
+        );
 
     private TEvent? Upgrade(NamedJson stored)
     {

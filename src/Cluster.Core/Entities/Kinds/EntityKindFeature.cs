@@ -17,7 +17,8 @@ internal sealed class EntityKindFeature : RegionFeature
     private const int Shards = 64;
 
     private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>
-        (message as IEntityMessage)?.Key);
+        (message as IEntityMessage)?.Key
+    );
 
     private readonly EntityHost _host;
     private readonly EntityRegion _region;
@@ -34,12 +35,15 @@ internal sealed class EntityKindFeature : RegionFeature
         OwnRole = role is null ? $"{RegionPlan.Prefix}entity-{kind.Name}" : null;
         _host = host;
         _timers = new TimerTable(node.Store);
-        _region = host.Regions.Add(kind.Has, new EntityRegion("WithEntities")
-        {
-            ShardOf = static key => s_extractor.ShardId(key, null),
-            Describe = EntityKind.Describe,
-            WithoutHosts = () => WithoutHosts,
-        });
+        _region = host.Regions.Add(
+            kind.Has,
+            new EntityRegion("WithEntities")
+            {
+                ShardOf = static key => s_extractor.ShardId(key, null),
+                Describe = EntityKind.Describe,
+                WithoutHosts = () => WithoutHosts,
+            }
+        );
         Enable(role ?? OwnRole);
     }
 
@@ -58,24 +62,37 @@ internal sealed class EntityKindFeature : RegionFeature
         base.Configure(context);
         if (OwnRole is not null && !Cluster.Get(context.System).SelfRoles.Contains(OwnRole))
             throw new ClusterStartException(
-                $"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call.");
+                $"WithEntities: a later call has replaced akka.cluster.roles. Add '{Kind.Name}' after that call."
+            );
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         var cluster = Cluster.Get(context.System);
         var poller = new TimerPoller(Kind.Name, _host, _timers, JournalStore.Of(context.System), context.Log);
-        context.Run(new($"timers-{Kind.Name}", "The timers of entities do not fire", TimerPoller.PollEvery, _ => poller.StepAsync())
-        {
-            IsHere = () => PollsHere(cluster),
-            IsPaused = () => _host.Setup.Journal.IsAway(),
-        });
+        context.Run(
+            new($"timers-{Kind.Name}", "The timers of entities do not fire", TimerPoller.PollEvery, _ =>
+                poller.StepAsync()
+            )
+            {
+                IsHere = () => PollsHere(cluster),
+                IsPaused = () => _host.Setup.Journal.IsAway(),
+            }
+        );
     }
 
     protected override async Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
     {
-        var region = await ShardRegions.StartAsync(
-            context.System, plan, PropsOf, s_extractor, _host.Limits.PassivateAfter, StopEntity.Instance, ShardRegions.NewPlacement(Node))
+        var region = await ShardRegions
+            .StartAsync(
+                context.System,
+                plan,
+                PropsOf,
+                s_extractor,
+                _host.Limits.PassivateAfter,
+                StopEntity.Instance,
+                ShardRegions.NewPlacement(Node)
+            )
             .ConfigureAwait(false);
         _region.Connect(region);
         return region;
@@ -85,9 +102,12 @@ internal sealed class EntityKindFeature : RegionFeature
     private bool PollsHere(Cluster cluster)
     {
         var leader = cluster.State.RoleLeader(Plan!.Role);
-        if (Node.Snapshot.Members.All(member => member.FreeBy is null)) return leader == cluster.SelfAddress;
+        if (Node.Snapshot.Members.All(member => member.FreeBy is null))
+            return leader == cluster.SelfAddress;
         var hosts = Node.Snapshot.Members.Where(member => member.Has(Plan.Role!) && Node.CanReach(member));
-        return Node.IsSelf(TaskPlacement.Among(Node, hosts.OrderByDescending(member => member.Address == leader?.ToString())));
+        return Node.IsSelf(
+            TaskPlacement.Among(Node, hosts.OrderByDescending(member => member.Address == leader?.ToString()))
+        );
     }
 
     private Props PropsOf(string key) =>

@@ -28,7 +28,8 @@ internal sealed class EntityKindsFeature(EntityHost host, List<RegionFeature> re
 
     public override Task StoppedAsync()
     {
-        if (_relays.IsValueCreated) _relays.Value.Dispose();
+        if (_relays.IsValueCreated)
+            _relays.Value.Dispose();
         return Task.CompletedTask;
     }
 }

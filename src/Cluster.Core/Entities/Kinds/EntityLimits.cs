@@ -16,7 +16,9 @@ internal static class EntityLimits
         ArgumentNullException.ThrowIfNull(name, parameter);
         if (!IsName(name))
             throw new ArgumentException(
-                $"Give 1 to {NameCharacters} characters of well-formed text, without control characters.", parameter);
+                $"Give 1 to {NameCharacters} characters of well-formed text, without control characters.",
+                parameter
+            );
     }
 
     public static bool IsName(string name) => name.Length is > 0 and <= NameCharacters && IsPlainText(name);
@@ -25,8 +27,10 @@ internal static class EntityLimits
     {
         for (var i = 0; i < text.Length; i++)
         {
-            if (char.IsSurrogatePair(text, i)) i++;
-            else if (char.IsControl(text[i]) || char.IsSurrogate(text[i])) return false;
+            if (char.IsSurrogatePair(text, i))
+                i++;
+            else if (char.IsControl(text[i]) || char.IsSurrogate(text[i]))
+                return false;
         }
 
         return true;

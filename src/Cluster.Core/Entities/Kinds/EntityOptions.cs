@@ -13,9 +13,10 @@ public sealed class EntityOptions
     public string? Role { get; set; }
 
     /// <summary>For states, commands and events. By default it has public properties and fields, in camel case.</summary>
-    public JsonSerializerOptions Json { get; set; } = new(JsonSerializerDefaults.Web)
-    {
-        IncludeFields = true,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // Else text outside ASCII would take six bytes a character.
-    };
+    public JsonSerializerOptions Json { get; set; } =
+        new(JsonSerializerDefaults.Web)
+        {
+            IncludeFields = true,
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // Else text outside ASCII would take six bytes a character.
+        };
 }

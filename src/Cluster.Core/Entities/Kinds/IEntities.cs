@@ -25,7 +25,13 @@ public interface IEntities<TState, TCommand, TEvent>
     /// The id or user is invalid, or the command has no name, is too large or cannot be serialized.
     /// </exception>
     /// <exception cref="EntityException">There was no reply, the rules have failed, or the key was used for another command.</exception>
-    Task<EntityReply> SendAsync(string id, TCommand command, string? user = null, Guid? once = null, CancellationToken cancel = default);
+    Task<EntityReply> SendAsync(
+        string id,
+        TCommand command,
+        string? user = null,
+        Guid? once = null,
+        CancellationToken cancel = default
+    );
 
     /// <summary>The state, with every command that was acknowledged before this call on any node.</summary>
     /// <exception cref="ArgumentException">The id is invalid.</exception>

@@ -20,7 +20,8 @@ public interface IEntityPolicy<TState, TCommand, TEvent>
     /// <param name="id">The entity's.</param>
     /// <param name="command">What the client has sent. It may be any command of the kind, also that of a timer.</param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
-    ValueTask<bool> MaySendAsync(ClaimsPrincipal user, string id, TCommand command, CancellationToken cancel) => new(false);
+    ValueTask<bool> MaySendAsync(ClaimsPrincipal user, string id, TCommand command, CancellationToken cancel) =>
+        new(false);
 
     /// <summary>Whether a user may read an entity's whole state and all its events, with their users. By default nobody may.</summary>
     /// <param name="user">The signed-in user.</param>

@@ -24,16 +24,26 @@ internal sealed class JsonCodec<T>
         _options = options;
         _noun = noun;
         var listed = options.GetTypeInfo(typeof(T)).PolymorphismOptions?.DerivedTypes ?? [];
-        if (listed.Count == 0 ? !typeof(T).IsSealed : listed.Any(type => type.TypeDiscriminator is not string name || !PlainName.Is(name)))
+        if (
+            listed.Count == 0
+                ? !typeof(T).IsSealed
+                : listed.Any(type => type.TypeDiscriminator is not string name || !PlainName.Is(name))
+        )
         {
             throw new InvalidOperationException(
                 $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on {typeof(T).Name} for each; "
-                + $"{PlainName.Mend}.");
+                    + $"{PlainName.Mend}."
+            );
         }
 
-        _types = listed.Count == 0
-            ? FrozenDictionary.Create(StringComparer.Ordinal, KeyValuePair.Create(noun, typeof(T)))
-            : listed.ToFrozenDictionary(type => (string)type.TypeDiscriminator!, type => type.DerivedType, StringComparer.Ordinal);
+        _types =
+            listed.Count == 0
+                ? FrozenDictionary.Create(StringComparer.Ordinal, KeyValuePair.Create(noun, typeof(T)))
+                : listed.ToFrozenDictionary(
+                    type => (string)type.TypeDiscriminator!,
+                    type => type.DerivedType,
+                    StringComparer.Ordinal
+                );
         _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
     }
 
@@ -41,14 +51,18 @@ internal sealed class JsonCodec<T>
     public (NamedJson Written, T ReadBack) Write(T value)
     {
         if (!_names.TryGetValue(value.GetType(), out var name))
-            throw new InvalidDataException($"The {_noun} {value.GetType().Name} has no name. Add a JsonDerivedType to {typeof(T).Name}.");
+            throw new InvalidDataException(
+                $"The {_noun} {value.GetType().Name} has no name. Add a JsonDerivedType to {typeof(T).Name}."
+            );
         var (json, readBack) = JsonRoundTrip.Of(value, value.GetType(), _options, EntityLimits.MessageBytes, _noun);
         return (new NamedJson(name, json), (T)readBack);
     }
 
     /// <summary>Compares by JSON, since a class or a list has no value equality.</summary>
-    public bool AreSame(T one, T other) => one.GetType() == other.GetType()
-        && JsonSerializer.Serialize(one, one.GetType(), _options) == JsonSerializer.Serialize(other, other.GetType(), _options);
+    public bool AreSame(T one, T other) =>
+        one.GetType() == other.GetType()
+        && JsonSerializer.Serialize(one, one.GetType(), _options)
+            == JsonSerializer.Serialize(other, other.GetType(), _options);
 
     /// <summary>Null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

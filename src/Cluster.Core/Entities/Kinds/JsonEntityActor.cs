@@ -26,7 +26,8 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
     /// </summary>
     protected override void OnRecovered()
     {
-        if (_memory.TimerDue == 0) return;
+        if (_memory.TimerDue == 0)
+            return;
         _rowDue = Unknown;
         var repair = timers.Ensure(PersistenceId, kind, _memory.Head, _memory.TimerDue);
         _ = JournalStore.Of(Context.System).WriteAsync(new StatementWork(repair, CancellationToken.None));
@@ -40,7 +41,8 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
             return;
         }
 
-        if (!Admit(request, sender)) return;
+        if (!Admit(request, sender))
+            return;
         var now = NowUnixMs;
         var timerError = FireDueTimers(now);
         if (timerError is null && IsDue(now))
@@ -54,7 +56,12 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         }
         else
         {
-            var result = request is JsonQuery { WithState: true } ? _memory.Query(true) : _memory.Query(false) with { Error = timerError };
+            var result = request is JsonQuery { WithState: true }
+                ? _memory.Query(true)
+                : _memory.Query(false) with
+                {
+                    Error = timerError,
+                };
             ReplyAfterConfirmation(sender, new EntityAnswer(request.Number, result));
         }
     }
@@ -64,8 +71,10 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         var turn = _memory.Take(call, nowUnixMs);
         Carry(turn);
         var answer = new EntityAnswer(call.Number, turn.Result);
-        if (turn.Events.Count > 0 || turn.IsRetry) ReplyAfterCommit(caller, answer);
-        else ReplyAfterConfirmation(caller, answer);
+        if (turn.Events.Count > 0 || turn.IsRetry)
+            ReplyAfterCommit(caller, answer);
+        else
+            ReplyAfterConfirmation(caller, answer);
     }
 
     private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
@@ -77,7 +86,8 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         {
             var turn = _memory.Fire(nowUnixMs);
             Carry(turn);
-            if (turn.Result.Error is { } error) return error;
+            if (turn.Result.Error is { } error)
+                return error;
         }
 
         return null;
@@ -88,10 +98,16 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         if (turn.Cause is not null && !_hasLoggedFailure)
         {
             _hasLoggedFailure = true; // Each caller is told, and a client could fill the log.
-            Log.Warning(turn.Cause, "{0} could not carry out a command, and has stored nothing of it: {1}", Description, turn.Result.Error);
+            Log.Warning(
+                turn.Cause,
+                "{0} could not carry out a command, and has stored nothing of it: {1}",
+                Description,
+                turn.Result.Error
+            );
         }
 
-        if (turn.Events.Count == 0 && _memory.TimerDue != _rowDue) _rowDue = Unknown; // The poller may delete the row.
+        if (turn.Events.Count == 0 && _memory.TimerDue != _rowDue)
+            _rowDue = Unknown; // The poller may delete the row.
         for (var i = 0; i < turn.Events.Count; i++)
         {
             var stored = turn.Events[i];

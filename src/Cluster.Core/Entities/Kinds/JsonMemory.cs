@@ -32,7 +32,8 @@ internal interface IJsonMemory : IEntityMemory
 /// <summary>
 /// Runs the application's rules for one entity. A command changes it only if all its events and the new state can be stored.
 /// </summary>
-internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id) : IJsonMemory
+internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id)
+    : IJsonMemory
     where TState : notnull
     where TCommand : class
     where TEvent : class
@@ -67,23 +68,33 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public JsonTurn Take(JsonCall call, long nowUnixMs)
     {
-        if (_withoutEvents.Find(call) is { } first) return new JsonTurn(first, []);
+        if (_withoutEvents.Find(call) is { } first)
+            return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
-            CommandKnowledge.Retry when executed.Mark == call.Fingerprint =>
-                new JsonTurn(new JsonResult(executed.Seq), []) { IsRetry = true },
-            CommandKnowledge.Retry => Failed("This idempotency key was used for another command. Give each command a key of its own."),
+            CommandKnowledge.Retry when executed.Mark == call.Fingerprint => new JsonTurn(
+                new JsonResult(executed.Seq),
+                []
+            )
+            {
+                IsRetry = true,
+            },
+            CommandKnowledge.Retry => Failed(
+                "This idempotency key was used for another command. Give each command a key of its own."
+            ),
             CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
             _ => Try(call, nowUnixMs),
         };
-        if (turn is { Events.Count: 0, IsRetry: false }) _withoutEvents.Add(call, turn.Result, nowUnixMs);
+        if (turn is { Events.Count: 0, IsRetry: false })
+            _withoutEvents.Add(call, turn.Result, nowUnixMs);
         return turn;
     }
 
     public JsonTurn Fire(long nowUnixMs)
     {
         var turn = Try(call: null, nowUnixMs);
-        if (turn is { Events.Count: 0, Result.Error: null }) _timerFired = DueOf(_timer);
+        if (turn is { Events.Count: 0, Result.Error: null })
+            _timerFired = DueOf(_timer);
         return turn;
     }
 
@@ -102,8 +113,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public void Replay(object stored, long seq)
     {
-        if (stored is not JsonEvent row) throw JournalEvent.Unknown(stored);
-        if (seq != Head + 1) throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
+        if (stored is not JsonEvent row)
+            throw JournalEvent.Unknown(stored);
+        if (seq != Head + 1)
+            throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
         var happened = kind.ReadEvent(row.Content);
         try
         {
@@ -112,7 +125,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
         catch (Exception cause)
         {
-            throw new InvalidDataException($"The rules have failed for the event '{row.Content.Name}': {Shortened(cause.Message)}", cause);
+            throw new InvalidDataException(
+                $"The rules have failed for the event '{row.Content.Name}': {Shortened(cause.Message)}",
+                cause
+            );
         }
 
         _stateJson = null;
@@ -121,7 +137,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public bool TryRestore(object snapshot, long seq)
     {
-        if (snapshot is not JsonSnapshot saved || saved.Version != kind.StateVersion) return false;
+        if (snapshot is not JsonSnapshot saved || saved.Version != kind.StateVersion)
+            return false;
         try
         {
             var state = kind.ReadState(saved.State);
@@ -143,12 +160,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     public IReplacesOlder? Save(long nowUnixMs)
     {
         _window.Expire(nowUnixMs);
-        return Query(withState: true).State is { } state ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _window.Save()) : null;
+        return Query(withState: true).State is { } state
+            ? new JsonSnapshot(kind.StateVersion, state, _timerFired, _window.Save())
+            : null;
     }
 
-    private static long DueOf(EntityTimer<TCommand>? timer) => timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
+    private static long DueOf(EntityTimer<TCommand>? timer) =>
+        timer is null ? 0 : Math.Max(1, timer.At.ToUnixTimeMilliseconds());
 
-    private static string Shortened(string text) => text.Length <= EntityLimits.TextCharacters ? text : text[..EntityLimits.TextCharacters];
+    private static string Shortened(string text) =>
+        text.Length <= EntityLimits.TextCharacters ? text : text[..EntityLimits.TextCharacters];
 
     private JsonTurn Failed(string why) => new(new JsonResult(Head) { Error = Shortened(why) }, []);
 
@@ -158,18 +179,25 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     {
         try
         {
-            var command = call is null ? _timer!.Command
-                : kind.Commands.Read(call.Command) ?? throw new InvalidDataException(
-                    $"The node that hosts it knows no command '{call.Command.Name}'. It works once all nodes are updated.");
+            var command = call is null
+                ? _timer!.Command
+                : kind.Commands.Read(call.Command)
+                    ?? throw new InvalidDataException(
+                        $"The node that hosts it knows no command '{call.Command.Name}'. It works once all nodes are updated."
+                    );
             var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
-            var decision = kind.Rules.Decide(_state, command, context) ?? throw new InvalidDataException("Decide has returned null.");
+            var decision = kind.Rules.Decide(_state, command, context)
+                ?? throw new InvalidDataException("Decide has returned null.");
             return decision.Events.Count == 0
                 ? new JsonTurn(new JsonResult(Head) { Rejection = decision.Rejection }, [])
                 : Accept(decision.Events, call, nowUnixMs);
         }
         catch (Exception cause)
         {
-            var why = cause is InvalidDataException ? cause.Message : $"The rules have thrown {cause.GetType().Name}: {cause.Message}";
+            var why =
+                cause is InvalidDataException
+                    ? cause.Message
+                    : $"The rules have thrown {cause.GetType().Name}: {cause.Message}";
             return Failed(why) with { Cause = cause };
         }
     }
@@ -178,12 +206,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private JsonTurn Accept(IReadOnlyList<TEvent> events, JsonCall? call, long nowUnixMs)
     {
         if (events.Count > EntityLimits.EventsPerCommand)
-            throw new InvalidDataException($"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommand}.");
+            throw new InvalidDataException(
+                $"The command has {events.Count} events; the limit is {EntityLimits.EventsPerCommand}."
+            );
         var rows = new JsonEvent[events.Count];
         var state = _state;
         for (var i = 0; i < rows.Length; i++)
         {
-            var (written, readBack) = kind.Events.Write(events[i] ?? throw new InvalidDataException("Decide has returned a null event."));
+            var (written, readBack) = kind.Events.Write(
+                events[i] ?? throw new InvalidDataException("Decide has returned a null event.")
+            );
             state = Apply(state, readBack);
             rows[i] = new JsonEvent(written, nowUnixMs, call?.User);
         }
@@ -201,7 +233,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _state = state;
         _stateJson = json;
         _timer = timer;
-        foreach (var row in rows) Note(row);
+        foreach (var row in rows)
+            Note(row);
         return new JsonTurn(new JsonResult(Head), rows);
     }
 
@@ -217,7 +250,9 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         Head++;
         _headAt = row.AtUnixMs;
         _timerFired = row.TimerFired;
-        if (row.Command != default) _window.NoteExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
-        if (Head % TrimEveryEvents == 0 && _window.Count > KeyKeptForEvents) _window.TrimUpTo(Head - KeyKeptForEvents);
+        if (row.Command != default)
+            _window.NoteExecuted(row.Command, Head, count: 0, row.AtUnixMs, row.Fingerprint);
+        if (Head % TrimEveryEvents == 0 && _window.Count > KeyKeptForEvents)
+            _window.TrimUpTo(Head - KeyKeptForEvents);
     }
 }

@@ -17,8 +17,10 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
         get
         {
             var hash = 2166136261;
-            foreach (var character in $"{Command.Name}\n{User}\n") hash = (hash ^ character) * 16777619;
-            foreach (var octet in Command.Json) hash = (hash ^ octet) * 16777619;
+            foreach (var character in $"{Command.Name}\n{User}\n")
+                hash = (hash ^ character) * 16777619;
+            foreach (var octet in Command.Json)
+                hash = (hash ^ octet) * 16777619;
             return hash | 1;
         }
     }
@@ -80,5 +82,9 @@ internal sealed record JsonItem(long Seq, long AtUnixMs, NamedJson Content, stri
 /// <param name="State">As JSON.</param>
 /// <param name="TimerFired">As in <see cref="JsonEvent"/>.</param>
 /// <param name="Clients">The commands whose retry is recognized.</param>
-internal sealed record JsonSnapshot(string Version, byte[] State, long TimerFired, IReadOnlyList<ClientCommands> Clients)
-    : IWire, IReplacesOlder;
+internal sealed record JsonSnapshot(
+    string Version,
+    byte[] State,
+    long TimerFired,
+    IReadOnlyList<ClientCommands> Clients
+) : IWire, IReplacesOlder;

@@ -26,11 +26,17 @@ internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host,
     protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
     {
         var statement = new StoreStatement(
-            _read, ("id", EntityKind.PersistenceIdOf(key)), ("after", after), ("limit", Math.Min(limit, PageMax)));
+            _read,
+            ("id", EntityKind.PersistenceIdOf(key)),
+            ("after", after),
+            ("limit", Math.Min(limit, PageMax))
+        );
         try
         {
-            return await _host.Setup.Journal.Reader
-                .ReadAsync(statement, row => JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0)))
+            return await _host
+                .Setup.Journal.Reader.ReadAsync(statement, row =>
+                    JsonRow.Read(row.GetString(1), row.GetFieldValue<byte[]>(2)).ToItem(row.GetInt64(0))
+                )
                 .ConfigureAwait(false);
         }
         catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))

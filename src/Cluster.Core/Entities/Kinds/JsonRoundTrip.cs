@@ -6,17 +6,28 @@ namespace ActorCluster.Entities;
 internal static class JsonRoundTrip
 {
     /// <exception cref="InvalidDataException">It cannot be serialized, is too large, or would not read back as it is.</exception>
-    public static (byte[] Json, object ReadBack) Of(object value, Type type, JsonSerializerOptions options, int bytesMax, string noun)
+    public static (byte[] Json, object ReadBack) Of(
+        object value,
+        Type type,
+        JsonSerializerOptions options,
+        int bytesMax,
+        string noun
+    )
     {
         var json = Write(value, type, options, noun);
         if (json.Length > bytesMax)
-            throw new InvalidDataException($"The {noun} {type.Name} has {json.Length} bytes of JSON; the limit is {bytesMax}.");
+            throw new InvalidDataException(
+                $"The {noun} {type.Name} has {json.Length} bytes of JSON; the limit is {bytesMax}."
+            );
         var readBack = Read(json, type, options, noun);
         var again = Write(readBack, type, options, noun);
-        return json.AsSpan().SequenceEqual(again) || JsonElement.DeepEquals(JsonElement.Parse(json), JsonElement.Parse(again))
+        return
+            json.AsSpan().SequenceEqual(again)
+            || JsonElement.DeepEquals(JsonElement.Parse(json), JsonElement.Parse(again))
             ? (json, readBack)
             : throw new InvalidDataException(
-                $"The {noun} {type.Name} does not read back as it was written. Give each property a setter or a constructor parameter.");
+                $"The {noun} {type.Name} does not read back as it was written. Give each property a setter or a constructor parameter."
+            );
     }
 
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

@@ -21,14 +21,16 @@ internal static class JsonRow
             json.WriteStartObject();
             json.WriteString("name", stored.Content.Name);
             json.WriteNumber("at", stored.AtUnixMs);
-            if (stored.User is not null) json.WriteString("user", stored.User);
+            if (stored.User is not null)
+                json.WriteString("user", stored.User);
             if (stored.Command != default)
             {
                 json.WriteString("key", stored.Command.ToString());
                 json.WriteNumber("fingerprint", stored.Fingerprint);
             }
 
-            if (stored.TimerFired != 0) json.WriteNumber("fired", stored.TimerFired);
+            if (stored.TimerFired != 0)
+                json.WriteNumber("fired", stored.TimerFired);
             json.WritePropertyName("data");
             json.WriteRawValue(stored.Content.Json, skipInputValidation: true);
             json.WriteEndObject();
@@ -40,7 +42,8 @@ internal static class JsonRow
     /// <exception cref="InvalidDataException">It is damaged, or of a newer release.</exception>
     public static JsonEvent Read(string manifest, byte[] bytes)
     {
-        if (manifest != Manifest) throw new InvalidDataException($"'{manifest}' is of a newer release; update this node.");
+        if (manifest != Manifest)
+            throw new InvalidDataException($"'{manifest}' is of a newer release; update this node.");
         try
         {
             using var document = JsonDocument.Parse(bytes, s_reading);
@@ -56,15 +59,23 @@ internal static class JsonRow
             };
         }
         catch (Exception cause)
-            when (cause is JsonException or KeyNotFoundException or InvalidOperationException or FormatException or OverflowException)
+            when (cause
+                    is JsonException
+                        or KeyNotFoundException
+                        or InvalidOperationException
+                        or FormatException
+                        or OverflowException
+            )
         {
             throw new InvalidDataException($"The row of an event is damaged: {cause.Message}", cause);
         }
     }
 
-    private static CommandId CommandOf(string? key) => key?.Split(':') is [var client, var sequence]
-        ? new CommandId(
-            new ClientId(UInt128.Parse(client, NumberStyles.HexNumber, CultureInfo.InvariantCulture)),
-            long.Parse(sequence, CultureInfo.InvariantCulture))
-        : throw new FormatException("Its key has no number.");
+    private static CommandId CommandOf(string? key) =>
+        key?.Split(':') is [var client, var sequence]
+            ? new CommandId(
+                new ClientId(UInt128.Parse(client, NumberStyles.HexNumber, CultureInfo.InvariantCulture)),
+                long.Parse(sequence, CultureInfo.InvariantCulture)
+            )
+            : throw new FormatException("Its key has no number.");
 }

@@ -8,7 +8,13 @@ internal static class JsonWire
 {
     public static IReadOnlyList<WireType> Types { get; } =
     [
-        new(typeof(JsonEvent), [JsonRow.Manifest], _ => JsonRow.Manifest, stored => JsonRow.Write((JsonEvent)stored), JsonRow.Read),
+        new(
+            typeof(JsonEvent),
+            [JsonRow.Manifest],
+            _ => JsonRow.Manifest,
+            stored => JsonRow.Write((JsonEvent)stored),
+            JsonRow.Read
+        ),
         WireType.Of<JsonSnapshot, Proto.Snapshot>("entity.snapshot.v1", Proto.Snapshot.Parser, ToWire, From),
         WireType.Of<JsonCall, Proto.Call>("entity.call.v1", Proto.Call.Parser, ToWire, From),
         WireType.Of<JsonQuery, Proto.Query>("entity.query.v1", Proto.Query.Parser, ToWire, From),
@@ -27,7 +33,8 @@ internal static class JsonWire
             Command = Wrap(call.Command.Json),
             Trace = call.Trace,
         };
-        if (call.User is not null) wire.User = call.User;
+        if (call.User is not null)
+            wire.User = call.User;
         return wire;
     }
 
@@ -38,45 +45,67 @@ internal static class JsonWire
         return new JsonCall(wire.Key, wire.Number, id, command, wire.HasUser ? wire.User : null) { Trace = wire.Trace };
     }
 
-    public static Proto.Query ToWire(JsonQuery query) => new() { Key = query.Key, Number = query.Number, WithState = query.WithState };
+    public static Proto.Query ToWire(JsonQuery query) =>
+        new()
+        {
+            Key = query.Key,
+            Number = query.Number,
+            WithState = query.WithState,
+        };
 
     public static JsonQuery From(Proto.Query wire) => new(wire.Key, wire.Number, wire.WithState);
 
     public static Proto.Result ToWire(JsonResult result)
     {
-        var wire = new Proto.Result { Seq = result.Seq, HeadAt = result.HeadAt, TimerDue = result.TimerDue };
-        if (result.Rejection is not null) wire.Rejection = result.Rejection;
-        if (result.Error is not null) wire.Error = result.Error;
-        if (result.State is not null) wire.State = Wrap(result.State);
+        var wire = new Proto.Result
+        {
+            Seq = result.Seq,
+            HeadAt = result.HeadAt,
+            TimerDue = result.TimerDue,
+        };
+        if (result.Rejection is not null)
+            wire.Rejection = result.Rejection;
+        if (result.Error is not null)
+            wire.Error = result.Error;
+        if (result.State is not null)
+            wire.State = Wrap(result.State);
         return wire;
     }
 
-    public static JsonResult From(Proto.Result wire) => new(wire.Seq)
-    {
-        Rejection = wire.HasRejection ? wire.Rejection : null,
-        Error = wire.HasError ? wire.Error : null,
-        State = wire.HasState ? wire.State.ToByteArray() : null,
-        HeadAt = wire.HeadAt,
-        TimerDue = wire.TimerDue,
-    };
+    public static JsonResult From(Proto.Result wire) =>
+        new(wire.Seq)
+        {
+            Rejection = wire.HasRejection ? wire.Rejection : null,
+            Error = wire.HasError ? wire.Error : null,
+            State = wire.HasState ? wire.State.ToByteArray() : null,
+            HeadAt = wire.HeadAt,
+            TimerDue = wire.TimerDue,
+        };
 
     public static Proto.Item ToWire(JsonItem item)
     {
-        var wire = new Proto.Item { Name = item.Content.Name, Event = Wrap(item.Content.Json), AtUnixMs = item.AtUnixMs };
-        if (item.User is not null) wire.User = item.User;
+        var wire = new Proto.Item
+        {
+            Name = item.Content.Name,
+            Event = Wrap(item.Content.Json),
+            AtUnixMs = item.AtUnixMs,
+        };
+        if (item.User is not null)
+            wire.User = item.User;
         return wire;
     }
 
     public static JsonItem From(Proto.Item wire, long seq) =>
         new(seq, wire.AtUnixMs, new NamedJson(wire.Name, wire.Event.ToByteArray()), wire.HasUser ? wire.User : null);
 
-    private static Proto.Snapshot ToWire(JsonSnapshot snapshot) => new()
-    {
-        Version = snapshot.Version,
-        State = Wrap(snapshot.State),
-        TimerFired = snapshot.TimerFired,
-        Clients = { snapshot.Clients.Select(ClientWire.ToWire) },
-    };
+    private static Proto.Snapshot ToWire(JsonSnapshot snapshot) =>
+        new()
+        {
+            Version = snapshot.Version,
+            State = Wrap(snapshot.State),
+            TimerFired = snapshot.TimerFired,
+            Clients = { snapshot.Clients.Select(ClientWire.ToWire) },
+        };
 
     private static JsonSnapshot From(Proto.Snapshot wire) =>
         new(wire.Version, wire.State.ToByteArray(), wire.TimerFired, [.. wire.Clients.Select(ClientWire.From)]);

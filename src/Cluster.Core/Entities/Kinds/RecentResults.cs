@@ -16,7 +16,9 @@ internal sealed class RecentResults
 
     public void Add(EntityCall call, JsonResult result, long nowMs)
     {
-        while (_order.TryPeek(out var oldest) && (_order.Count == EntityActor.PendingMax || nowMs - oldest.AtMs > KeptMs))
+        while (
+            _order.TryPeek(out var oldest) && (_order.Count == EntityActor.PendingMax || nowMs - oldest.AtMs > KeptMs)
+        )
         {
             _order.Dequeue();
             _results.Remove((oldest.Id, oldest.Number));

@@ -8,7 +8,13 @@ namespace ActorCluster.Entities;
 /// <summary>
 /// Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer once.
 /// </summary>
-internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTable timers, JournalStore writer, ILogger log)
+internal sealed partial class TimerPoller(
+    string kind,
+    EntityHost host,
+    TimerTable timers,
+    JournalStore writer,
+    ILogger log
+)
 {
     public static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(250);
 
@@ -33,23 +39,31 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
         // Before the query, which may still see the row of a wake-up that ends meanwhile.
         foreach (var (id, waking) in _waking)
         {
-            if (waking.IsCompleted) _waking.Remove(id);
+            if (waking.IsCompleted)
+                _waking.Remove(id);
         }
 
         var due = await timers.DueAsync(host.Setup.Journal.Reader, kind, NowUnixMs, AtOnce).ConfigureAwait(false);
         foreach (var (id, seq) in due)
         {
-            if (_waking.Count < AtOnce && !_waking.ContainsKey(id)) _waking.Add(id, WakeAsync(id, seq));
+            if (_waking.Count < AtOnce && !_waking.ContainsKey(id))
+                _waking.Add(id, WakeAsync(id, seq));
         }
 
-        if (due.Count == 0) _moveFailure = null;
+        if (due.Count == 0)
+            _moveFailure = null;
         _moveFailure?.Throw();
-        if (due.Count < AtOnce) return NextStep.AfterPeriod;
+        if (due.Count < AtOnce)
+            return NextStep.AfterPeriod;
         await Task.WhenAny(Task.Delay(PollEvery), Task.WhenAll(_waking.Values)).ConfigureAwait(false);
         return NextStep.After(TimeSpan.Zero);
     }
 
-    [LoggerMessage(2370, LogLevel.Warning, "The timer of entity {Entity} has failed, and is tried again in a minute: {Reason}")]
+    [LoggerMessage(
+        2370,
+        LogLevel.Warning,
+        "The timer of entity {Entity} has failed, and is tried again in a minute: {Reason}"
+    )]
     private static partial void TimerFailed(ILogger log, string entity, string reason);
 
     private async Task WakeAsync(string id, long seq)
@@ -57,7 +71,9 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
         try
         {
             var next = await NextDueAsync(EntityKind.KeyOfPersistenceId(id)).ConfigureAwait(false);
-            await writer.WriteAsync(new StatementWork(timers.Move(id, seq, next), CancellationToken.None)).ConfigureAwait(false);
+            await writer
+                .WriteAsync(new StatementWork(timers.Move(id, seq, next), CancellationToken.None))
+                .ConfigureAwait(false);
             _moveFailure = null;
         }
         catch (Exception cause)
@@ -73,12 +89,14 @@ internal sealed partial class TimerPoller(string kind, EntityHost host, TimerTab
         try
         {
             var result = await JsonQuery.AskAsync(host.Calls, key).ConfigureAwait(false);
-            if (result.Error is null) return result.TimerDue;
+            if (result.Error is null)
+                return result.TimerDue;
             reason = result.Error;
         }
         catch (HostException failure)
         {
-            if (failure.IsRetryable) return NowUnixMs + RetryUnansweredAfterMs;
+            if (failure.IsRetryable)
+                return NowUnixMs + RetryUnansweredAfterMs;
             reason = failure.Message;
         }
 

@@ -14,43 +14,67 @@ internal sealed class TimerTable(StoreAddress store)
 
     /// <summary>The unique key is the index by which due rows are found.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-            persistence_id TEXT PRIMARY KEY, kind TEXT NOT NULL, due BIGINT NOT NULL, seq BIGINT NOT NULL,
-            UNIQUE(kind, due, persistence_id))
-        """,
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                    persistence_id TEXT PRIMARY KEY, kind TEXT NOT NULL, due BIGINT NOT NULL, seq BIGINT NOT NULL,
+                    UNIQUE(kind, due, persistence_id))
+                """,
+        ];
 
     /// <summary>For the commit of an event. A time of 0 deletes the row.</summary>
-    public StoreStatement Set(string id, string kind, long seq, long due) => due == 0
-        ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id", ("id", id))
-        : new StoreStatement(
-            $"""
-            INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
-            ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due, seq = excluded.seq
-            """,
-            ("id", id), ("kind", kind), ("due", due), ("seq", seq));
+    public StoreStatement Set(string id, string kind, long seq, long due) =>
+        due == 0
+            ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id", ("id", id))
+            : new StoreStatement(
+                $"""
+                INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
+                ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due, seq = excluded.seq
+                """,
+                ("id", id),
+                ("kind", kind),
+                ("due", due),
+                ("seq", seq)
+            );
 
     /// <summary>Adds a row or makes it earlier, unless a later event has written it.</summary>
-    public StoreStatement Ensure(string id, string kind, long seq, long due) => new(
-        $"""
-        INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
-        ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due
-        WHERE {Name}.seq <= excluded.seq AND {Name}.due > excluded.due
-        """,
-        ("id", id), ("kind", kind), ("due", due), ("seq", seq));
+    public StoreStatement Ensure(string id, string kind, long seq, long due) =>
+        new(
+            $"""
+            INSERT INTO {_table}(persistence_id, kind, due, seq) VALUES(@id, @kind, @due, @seq)
+            ON CONFLICT (persistence_id) DO UPDATE SET due = excluded.due
+            WHERE {Name}.seq <= excluded.seq AND {Name}.due > excluded.due
+            """,
+            ("id", id),
+            ("kind", kind),
+            ("due", due),
+            ("seq", seq)
+        );
 
     /// <summary>Moves a row or deletes it, unless a later event has written it since.</summary>
-    public StoreStatement Move(string id, long seq, long due) => due == 0
-        ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq))
-        : new StoreStatement(
-            $"UPDATE {_table} SET due = @due WHERE persistence_id = @id AND seq = @seq", ("id", id), ("seq", seq), ("due", due));
+    public StoreStatement Move(string id, long seq, long due) =>
+        due == 0
+            ? new StoreStatement(
+                $"DELETE FROM {_table} WHERE persistence_id = @id AND seq = @seq",
+                ("id", id),
+                ("seq", seq)
+            )
+            : new StoreStatement(
+                $"UPDATE {_table} SET due = @due WHERE persistence_id = @id AND seq = @seq",
+                ("id", id),
+                ("seq", seq),
+                ("due", due)
+            );
 
     /// <summary>The rows of a kind that are due, the earliest first.</summary>
-    public Task<List<(string Id, long Seq)>> DueAsync(StoreReader reader, string kind, long nowUnixMs, int limit) => reader.ReadAsync(
-        new StoreStatement(
-            $"SELECT persistence_id, seq FROM {_table} WHERE kind = @kind AND due <= @now ORDER BY due LIMIT @limit",
-            ("kind", kind), ("now", nowUnixMs), ("limit", limit)),
-        row => (row.GetString(0), row.GetInt64(1)));
+    public Task<List<(string Id, long Seq)>> DueAsync(StoreReader reader, string kind, long nowUnixMs, int limit) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"SELECT persistence_id, seq FROM {_table} WHERE kind = @kind AND due <= @now ORDER BY due LIMIT @limit",
+                ("kind", kind),
+                ("now", nowUnixMs),
+                ("limit", limit)
+            ),
+            row => (row.GetString(0), row.GetInt64(1))
+        );
 }

@@ -8,12 +8,14 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal static class FeedName
 {
-    public static string Of(string person, long number) => string.Create(CultureInfo.InvariantCulture, $"{person}#{number}");
+    public static string Of(string person, long number) =>
+        string.Create(CultureInfo.InvariantCulture, $"{person}#{number}");
 
     public static bool TryRead(string feed, out string person, out long number)
     {
         var mark = feed.LastIndexOf('#');
         (person, number) = (feed[..Math.Max(mark, 0)], 0);
-        return mark > 0 && long.TryParse(feed.AsSpan(mark + 1), NumberStyles.None, CultureInfo.InvariantCulture, out number);
+        return mark > 0
+            && long.TryParse(feed.AsSpan(mark + 1), NumberStyles.None, CultureInfo.InvariantCulture, out number);
     }
 }

@@ -17,24 +17,40 @@ internal abstract class JanusEnd(JanusRoom room, string person, MediaWay way, Ca
     protected Candidates Candidates { get; } = candidates;
 
     /// <summary>Tells the server where the browser may be reached too.</summary>
-    public Task AddAsync(IReadOnlyList<string> found, CancellationToken cancel) => InTurnAsync(async () =>
-    {
-        if (Handle is not { } handle) throw new MediaException(MediaFailure.NotThere, $"{Person} has no connection for {Way}. Begin it first.");
-        var taken = found.Take(Candidates.Max).Select(Candidates.Take).OfType<string>().ToList();
-        if (taken.Count > 0) await handle.TrickleAsync(taken, cancel).ConfigureAwait(false);
-    }, cancel);
+    public Task AddAsync(IReadOnlyList<string> found, CancellationToken cancel) =>
+        InTurnAsync(
+            async () =>
+            {
+                if (Handle is not { } handle)
+                    throw new MediaException(
+                        MediaFailure.NotThere,
+                        $"{Person} has no connection for {Way}. Begin it first."
+                    );
+                var taken = found.Take(Candidates.Max).Select(Candidates.Take).OfType<string>().ToList();
+                if (taken.Count > 0)
+                    await handle.TrickleAsync(taken, cancel).ConfigureAwait(false);
+            },
+            cancel
+        );
 
     /// <summary>Ends the connection, if there is one.</summary>
     public Task StopAsync(CancellationToken cancel) => InTurnAsync(EndAsync, cancel);
 
     /// <summary>Janus has ended this connection; one that began since goes on.</summary>
-    public Task DropAsync(JanusHandle ended) => InTurnAsync(() => Handle == ended ? EndAsync() : Task.CompletedTask, CancellationToken.None);
+    public Task DropAsync(JanusHandle ended) =>
+        InTurnAsync(() => Handle == ended ? EndAsync() : Task.CompletedTask, CancellationToken.None);
 
     protected async Task InTurnAsync(Func<Task> call, CancellationToken cancel)
     {
         await _turn.WaitAsync(cancel).ConfigureAwait(false);
-        try { await call().ConfigureAwait(false); }
-        finally { _turn.Release(); }
+        try
+        {
+            await call().ConfigureAwait(false);
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     /// <summary>Begins a connection in place of the former one; where its first request fails, there is none.</summary>
@@ -55,7 +71,8 @@ internal abstract class JanusEnd(JanusRoom room, string person, MediaWay way, Ca
 
     protected async Task EndAsync()
     {
-        if (Handle is not { } handle) return;
+        if (Handle is not { } handle)
+            return;
         Handle = null;
         Room.Forget(handle);
         await handle.DetachAsync().ConfigureAwait(false);

@@ -13,18 +13,26 @@ internal sealed record JanusHandle(JanusLife Life, long Session, long Id)
         return new(life, session, made.NewId());
     }
 
-    public Task<JanusMessage> AskAsync(JsonObject body, CancellationToken cancel) => Life.AskAsync(JanusRequest.Message(Session, Id, body), cancel);
+    public Task<JanusMessage> AskAsync(JsonObject body, CancellationToken cancel) =>
+        Life.AskAsync(JanusRequest.Message(Session, Id, body), cancel);
 
     /// <summary>Asks with a session description, or for one.</summary>
-    public Task<JanusMessage> AskAsync(JsonObject body, string type, string sdp, CancellationToken cancel) => Life.AskAsync(JanusRequest.Message(Session, Id, body, type, sdp), cancel);
+    public Task<JanusMessage> AskAsync(JsonObject body, string type, string sdp, CancellationToken cancel) =>
+        Life.AskAsync(JanusRequest.Message(Session, Id, body, type, sdp), cancel);
 
-    public Task TrickleAsync(IReadOnlyCollection<string> candidates, CancellationToken cancel) => Life.AskAsync(JanusRequest.Trickle(Session, Id, candidates), cancel);
+    public Task TrickleAsync(IReadOnlyCollection<string> candidates, CancellationToken cancel) =>
+        Life.AskAsync(JanusRequest.Trickle(Session, Id, candidates), cancel);
 
     /// <summary>Ends the connection. Where that fails it ends with the room's session.</summary>
     public async Task DetachAsync()
     {
         using var limit = new CancellationTokenSource(s_detachMax);
-        try { await Life.AskAsync(JanusRequest.Detach(Session, Id), limit.Token).ConfigureAwait(false); }
-        catch (Exception cause) when (cause is MediaException or OperationCanceledException) { /* As said. */ }
+        try
+        {
+            await Life.AskAsync(JanusRequest.Detach(Session, Id), limit.Token).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is MediaException or OperationCanceledException)
+        { /* As said. */
+        }
     }
 }

@@ -6,7 +6,8 @@ namespace ActorCluster.Media.Janus;
 /// <summary>Starts Janus, looks after it, and starts it again when it is gone.</summary>
 internal sealed class JanusKeeper : IAsyncDisposable
 {
-    private static readonly TimeSpan s_every = TimeSpan.FromMilliseconds(500), s_keepAlive = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan s_every = TimeSpan.FromMilliseconds(500),
+        s_keepAlive = TimeSpan.FromSeconds(25);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Func<CancellationToken, Task<JanusLife>> _begin;
@@ -16,7 +17,13 @@ internal sealed class JanusKeeper : IAsyncDisposable
     private readonly ILogger _log;
     private readonly Task _loop;
 
-    public JanusKeeper(Func<CancellationToken, Task<JanusLife>> begin, JanusRooms rooms, RelayPorts? ports, JanusTimes times, ILogger log)
+    public JanusKeeper(
+        Func<CancellationToken, Task<JanusLife>> begin,
+        JanusRooms rooms,
+        RelayPorts? ports,
+        JanusTimes times,
+        ILogger log
+    )
     {
         (_begin, _rooms, _times, _log) = (begin, rooms, times, log);
         _ports = ports;
@@ -74,8 +81,14 @@ internal sealed class JanusKeeper : IAsyncDisposable
             _ports?.Forget();
             (Life, Trouble) = (life, null);
             _log.Serves(life.Process);
-            try { return Trouble = await WatchAsync(life).ConfigureAwait(false); }
-            finally { Life = null; }
+            try
+            {
+                return Trouble = await WatchAsync(life).ConfigureAwait(false);
+            }
+            finally
+            {
+                Life = null;
+            }
         }
         catch (Exception cause) when (cause is MediaException or IOException or UnauthorizedAccessException)
         {
@@ -89,8 +102,13 @@ internal sealed class JanusKeeper : IAsyncDisposable
         var hadRooms = answered;
         while (true)
         {
-            if (_rooms.All.Count > 0) hadRooms = TimeProvider.System.GetTimestamp();
-            if (life.Process != 0 && TimeProvider.System.GetElapsedTime(hadRooms) > _times.IdleBeforeRestart && _ports?.HasOpenPorts == true)
+            if (_rooms.All.Count > 0)
+                hadRooms = TimeProvider.System.GetTimestamp();
+            if (
+                life.Process != 0
+                && TimeProvider.System.GetElapsedTime(hadRooms) > _times.IdleBeforeRestart
+                && _ports?.HasOpenPorts == true
+            )
             {
                 _log.Renews();
                 return null;
@@ -98,13 +116,16 @@ internal sealed class JanusKeeper : IAsyncDisposable
             if (await AnswersAsync(life).ConfigureAwait(false))
             {
                 answered = TimeProvider.System.GetTimestamp();
-                if (Trouble is not null) _log.Answers();
+                if (Trouble is not null)
+                    _log.Answers();
                 Trouble = null;
             }
             else if (!life.Ended.IsCompleted)
             {
-                if (Trouble is null) _log.Silent(Trouble = $"Janus gave no answer within {_times.AnswerMax.TotalSeconds} s.");
-                if (TimeProvider.System.GetElapsedTime(answered) > _times.SilenceMax) return $"Janus gave no answer for {_times.SilenceMax.TotalSeconds} s.";
+                if (Trouble is null)
+                    _log.Silent(Trouble = $"Janus gave no answer within {_times.AnswerMax.TotalSeconds} s.");
+                if (TimeProvider.System.GetElapsedTime(answered) > _times.SilenceMax)
+                    return $"Janus gave no answer for {_times.SilenceMax.TotalSeconds} s.";
             }
             if (TimeProvider.System.GetElapsedTime(keptAlive) > s_keepAlive)
             {
@@ -113,7 +134,8 @@ internal sealed class JanusKeeper : IAsyncDisposable
             }
             await Task.WhenAny(life.Ended, Task.Delay(s_every, _stop.Token)).ConfigureAwait(false);
             _stop.Token.ThrowIfCancellationRequested();
-            if (life.Ended.IsCompleted) return await life.Ended.ConfigureAwait(false);
+            if (life.Ended.IsCompleted)
+                return await life.Ended.ConfigureAwait(false);
         }
     }
 
@@ -121,8 +143,17 @@ internal sealed class JanusKeeper : IAsyncDisposable
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         limit.CancelAfter(_times.AnswerMax);
-        try { return (await life.AdministerAsync(VideoRoom.List(), limit.Token).ConfigureAwait(false)).Error == 0; }
-        catch (MediaException) { return false; }
-        catch (OperationCanceledException) { return false; }
+        try
+        {
+            return (await life.AdministerAsync(VideoRoom.List(), limit.Token).ConfigureAwait(false)).Error == 0;
+        }
+        catch (MediaException)
+        {
+            return false;
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
     }
 }

@@ -9,7 +9,11 @@ internal static partial class JanusLog
     [LoggerMessage(1401, LogLevel.Information, "Janus serves, process {Process}")]
     public static partial void Serves(this ILogger log, int process);
 
-    [LoggerMessage(1402, LogLevel.Warning, "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}")]
+    [LoggerMessage(
+        1402,
+        LogLevel.Warning,
+        "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}"
+    )]
     public static partial void Away(this ILogger log, int rooms, string reason, TimeSpan pause);
 
     [LoggerMessage(1403, LogLevel.Warning, "Janus is silent: {Reason}")]
@@ -27,12 +31,24 @@ internal static partial class JanusLog
     [LoggerMessage(1407, LogLevel.Error, "The listener of media room {Room} failed; it misses an event")]
     public static partial void ListenerFailed(this ILogger log, Exception cause, string room);
 
-    [LoggerMessage(1408, LogLevel.Error, "The loop that keeps Janus failed; this node carries no media until it starts again")]
+    [LoggerMessage(
+        1408,
+        LogLevel.Error,
+        "The loop that keeps Janus failed; this node carries no media until it starts again"
+    )]
     public static partial void Failed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1409, LogLevel.Warning, "This node has no relays until it can open {Endpoint}: {Reason} Check Cluster:Media:RelayAddress")]
+    [LoggerMessage(
+        1409,
+        LogLevel.Warning,
+        "This node has no relays until it can open {Endpoint}: {Reason} Check Cluster:Media:RelayAddress"
+    )]
     public static partial void NoRelays(this ILogger log, IPEndPoint endpoint, string reason);
 
-    [LoggerMessage(1410, LogLevel.Information, "Janus has no rooms and is restarted, because it keeps the ports of ended relays open")]
+    [LoggerMessage(
+        1410,
+        LogLevel.Information,
+        "Janus has no rooms and is restarted, because it keeps the ports of ended relays open"
+    )]
     public static partial void Renews(this ILogger log);
 }

@@ -32,10 +32,13 @@ internal sealed record JanusMessage
         {
             using var document = JsonDocument.Parse(json);
             var root = document.RootElement;
-            if (root.Text("janus") is not { Length: > 0 } type) return null;
+            if (root.Text("janus") is not { Length: > 0 } type)
+                return null;
             var data = root.Member("plugindata").Member("data");
-            if (data.ValueKind == JsonValueKind.Undefined) data = root.Member("response");
-            if (data.ValueKind == JsonValueKind.Undefined) data = root.Member("data");
+            if (data.ValueKind == JsonValueKind.Undefined)
+                data = root.Member("response");
+            if (data.ValueKind == JsonValueKind.Undefined)
+                data = root.Member("data");
             var error = root.Member("error");
             return new JanusMessage
             {

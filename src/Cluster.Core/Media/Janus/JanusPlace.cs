@@ -22,17 +22,25 @@ internal sealed record JanusPlace(string Program, string Folder, string Secret)
     /// <exception cref="MediaException">There can be none.</exception>
     public static JanusPlace Of(MediaOptions options, string data)
     {
-        var place = options.Sockets.Length > 0
-            ? new JanusPlace("", Path.GetFullPath(options.Sockets), options.Secret)
-            : new JanusPlace(options.Janus, Path.GetFullPath(Path.Combine(data, "janus")), RandomNumberGenerator.GetHexString(32));
-        return SocketFault(place.ClientSocket, CurrentSystem.Platform) is { } fault ? throw new MediaException(MediaFailure.Unavailable, fault) : place;
+        var place =
+            options.Sockets.Length > 0
+                ? new JanusPlace("", Path.GetFullPath(options.Sockets), options.Secret)
+                : new JanusPlace(
+                    options.Janus,
+                    Path.GetFullPath(Path.Combine(data, "janus")),
+                    RandomNumberGenerator.GetHexString(32)
+                );
+        return SocketFault(place.ClientSocket, CurrentSystem.Platform) is { } fault
+            ? throw new MediaException(MediaFailure.Unavailable, fault)
+            : place;
     }
 
     /// <summary>Why the kernel would not take a path as the name of a socket; null if it would.</summary>
     public static string? SocketFault(string path, OSPlatform system)
     {
         var bytesMax = system == OSPlatform.OSX ? 103 : 107;
-        return Encoding.UTF8.GetByteCount(path) <= bytesMax ? null
+        return Encoding.UTF8.GetByteCount(path) <= bytesMax
+            ? null
             : $"{path} is too long for the name of a socket, of which {bytesMax} bytes are allowed. Choose a shorter folder for Cluster:Data.";
     }
 
@@ -40,7 +48,11 @@ internal sealed record JanusPlace(string Program, string Folder, string Secret)
     public void Furnish(MediaOptions options)
     {
         var own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        if (OperatingSystem.IsWindows()) throw new MediaException(MediaFailure.Unavailable, "Janus does not run on Windows. Remove Cluster:Media:Janus.");
+        if (OperatingSystem.IsWindows())
+            throw new MediaException(
+                MediaFailure.Unavailable,
+                "Janus does not run on Windows. Remove Cluster:Media:Janus."
+            );
         Directory.CreateDirectory(Folder);
         File.SetUnixFileMode(Folder, own | UnixFileMode.UserExecute); // Also where it was there before.
         File.Delete(ClientSocket);
@@ -49,11 +61,24 @@ internal sealed record JanusPlace(string Program, string Folder, string Secret)
         {
             var path = Path.Combine(Folder, name);
             File.Delete(path);
-            using var file = new StreamWriter(path, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = own });
+            using var file = new StreamWriter(
+                path,
+                new FileStreamOptions
+                {
+                    Mode = FileMode.CreateNew,
+                    Access = FileAccess.Write,
+                    UnixCreateMode = own,
+                }
+            );
             file.Write(text);
         }
     }
 
     private static ImmutableArray<IPAddress> OwnAddresses() =>
-        [.. NetworkInterface.GetAllNetworkInterfaces().SelectMany(i => i.GetIPProperties().UnicastAddresses).Select(a => a.Address)];
+        [
+            .. NetworkInterface
+                .GetAllNetworkInterfaces()
+                .SelectMany(i => i.GetIPProperties().UnicastAddresses)
+                .Select(a => a.Address),
+        ];
 }

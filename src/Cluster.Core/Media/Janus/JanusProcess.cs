@@ -10,7 +10,8 @@ namespace ActorCluster.Media.Janus;
 internal sealed class JanusProcess : IAsyncDisposable
 {
     // The guard reads from our end of a pipe. A word means that Janus has ended; an end without a word, that we have. It shares no output with Janus, whose own would not end otherwise.
-    private const string Leash = """exec 3<&0; (read -r _ <&3 || kill -KILL $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-""";
+    private const string Leash =
+        """exec 3<&0; (read -r _ <&3 || kill -KILL $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-""";
 
     private readonly Process _process;
     private volatile string _lastLine = "";
@@ -26,7 +27,8 @@ internal sealed class JanusProcess : IAsyncDisposable
 
         void Hear(string? line)
         {
-            if (string.IsNullOrWhiteSpace(line)) return;
+            if (string.IsNullOrWhiteSpace(line))
+                return;
             log.Says(line);
             _lastLine = line.Length <= 300 ? line : line[..300];
         }
@@ -58,14 +60,23 @@ internal sealed class JanusProcess : IAsyncDisposable
         }
         catch (Win32Exception cause)
         {
-            throw new MediaException(MediaFailure.Unavailable, $"Janus cannot be started: {cause.Message}. It needs {string.Join(" and ", shell)}.", cause);
+            throw new MediaException(
+                MediaFailure.Unavailable,
+                $"Janus cannot be started: {cause.Message}. It needs {string.Join(" and ", shell)}.",
+                cause
+            );
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        try { _process.Kill(); }
-        catch (InvalidOperationException) { /* It has ended. */ }
+        try
+        {
+            _process.Kill();
+        }
+        catch (InvalidOperationException)
+        { /* It has ended. */
+        }
         await Ended.ConfigureAwait(false);
         _process.Dispose();
     }

@@ -21,10 +21,17 @@ internal sealed record JanusRequest(JsonObject Json, long Session = 0, long Hand
 
     public static JanusRequest Detach(long session, long handle) => Of("detach", session, handle);
 
-    public static JanusRequest Message(long session, long handle, JsonObject body, string? type = null, string? sdp = null)
+    public static JanusRequest Message(
+        long session,
+        long handle,
+        JsonObject body,
+        string? type = null,
+        string? sdp = null
+    )
     {
         var request = Of("message", session, handle, new() { ["body"] = body }) with { EndsInEvent = true };
-        if (sdp is not null) request.Json["jsep"] = new JsonObject { ["type"] = type, ["sdp"] = sdp };
+        if (sdp is not null)
+            request.Json["jsep"] = new JsonObject { ["type"] = type, ["sdp"] = sdp };
         return request;
     }
 
@@ -32,17 +39,36 @@ internal sealed record JanusRequest(JsonObject Json, long Session = 0, long Hand
     /// <param name="handle">Of his connection.</param>
     /// <param name="candidates">All are of the first media section: the others share its way.</param>
     public static JanusRequest Trickle(long session, long handle, IEnumerable<string> candidates) =>
-        Of("trickle", session, handle, new() { ["candidates"] = new JsonArray([.. candidates.Select(c => new JsonObject { ["candidate"] = c, ["sdpMLineIndex"] = 0 })]) });
+        Of(
+            "trickle",
+            session,
+            handle,
+            new()
+            {
+                ["candidates"] = new JsonArray([
+                    .. candidates.Select(c => new JsonObject { ["candidate"] = c, ["sdpMLineIndex"] = 0 }),
+                ]),
+            }
+        );
 
     /// <summary>For the admin socket: what needs no session.</summary>
-    public static JanusRequest Administer(JsonObject body) => new(new JsonObject { ["janus"] = "message_plugin", ["plugin"] = Plugin, ["request"] = body });
+    public static JanusRequest Administer(JsonObject body) =>
+        new(
+            new JsonObject
+            {
+                ["janus"] = "message_plugin",
+                ["plugin"] = Plugin,
+                ["request"] = body,
+            }
+        );
 
     private static JanusRequest Of(string what, long session, long handle = 0, JsonObject? more = null)
     {
         var json = more ?? [];
         json["janus"] = what;
         json["session_id"] = session;
-        if (handle != 0) json["handle_id"] = handle;
+        if (handle != 0)
+            json["handle_id"] = handle;
         return new(json, session, handle);
     }
 }

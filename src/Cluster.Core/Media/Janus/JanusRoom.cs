@@ -15,7 +15,9 @@ internal sealed class JanusRoom
     private readonly Lock _lock = new();
     private readonly Dictionary<long, (JanusEnd End, JanusHandle Handle)> _ends = [];
     private Action<MediaEvent> _listener = _ => { };
-    private long _session, _observer, _number;
+    private long _session,
+        _observer,
+        _number;
     private volatile State _state;
 
     public JanusRoom(string name, JanusLife life, bool takesLoopback, RelayPorts? ports, ILogger log)
@@ -27,7 +29,13 @@ internal sealed class JanusRoom
         Outgoing = new(this, life, ports);
     }
 
-    private enum State { New, Open, Ending, Over }
+    private enum State
+    {
+        New,
+        Open,
+        Ending,
+        Over,
+    }
 
     public bool IsOver => _state == State.Over;
 
@@ -45,7 +53,11 @@ internal sealed class JanusRoom
     /// <summary>Of people, up to two each.</summary>
     public int Connections
     {
-        get { lock (_lock) return _ends.Count; }
+        get
+        {
+            lock (_lock)
+                return _ends.Count;
+        }
     }
 
     /// <summary>Opens it, or takes new options and another listener. False where it was being ended: then it is over now.</summary>
@@ -54,13 +66,18 @@ internal sealed class JanusRoom
         await _turn.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            if (_state == State.Ending) await FinishAsync(cancel).ConfigureAwait(false);
-            if (_state == State.Over) return false;
-            if (_state == State.New) await BeginAsync(options, cancel).ConfigureAwait(false);
-            else (await _life.AdministerAsync(Plugin.Edit(options), cancel).ConfigureAwait(false)).OrThrow();
+            if (_state == State.Ending)
+                await FinishAsync(cancel).ConfigureAwait(false);
+            if (_state == State.Over)
+                return false;
+            if (_state == State.New)
+                await BeginAsync(options, cancel).ConfigureAwait(false);
+            else
+                (await _life.AdministerAsync(Plugin.Edit(options), cancel).ConfigureAwait(false)).OrThrow();
             lock (_lock)
             {
-                if (_state == State.Over) throw new MediaException(MediaFailure.Unavailable, "Janus ended just now. Open the room again.");
+                if (_state == State.Over)
+                    throw new MediaException(MediaFailure.Unavailable, "Janus ended just now. Open the room again.");
                 (_state, _listener) = (State.Open, listener);
                 Tell(new MediaSending(_name, [.. Feeds.Streams.Keys]));
             }
@@ -83,8 +100,10 @@ internal sealed class JanusRoom
         await _turn.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            if (_state == State.Open) _state = State.Ending;
-            if (_state == State.Ending) await FinishAsync(cancel).ConfigureAwait(false);
+            if (_state == State.Open)
+                _state = State.Ending;
+            if (_state == State.Ending)
+                await FinishAsync(cancel).ConfigureAwait(false);
         }
         finally
         {
@@ -97,7 +116,8 @@ internal sealed class JanusRoom
     {
         lock (_lock)
         {
-            if (_state == State.Over) return;
+            if (_state == State.Over)
+                return;
             _state = State.Over;
             Incoming.Forget();
             Tell(new MediaRoomLost(_name, reason));
@@ -107,12 +127,14 @@ internal sealed class JanusRoom
     /// <exception cref="MediaException">It is not.</exception>
     public void CheckOpen()
     {
-        if (_state != State.Open) throw new MediaException(MediaFailure.NotThere, $"Media room {_name} has ended.");
+        if (_state != State.Open)
+            throw new MediaException(MediaFailure.NotThere, $"Media room {_name} has ended.");
     }
 
     public void AskForKeyFrame(long origin, string source)
     {
-        lock (_lock) Tell(new MediaKeyFrameWanted(_name, origin, source));
+        lock (_lock)
+            Tell(new MediaKeyFrameWanted(_name, origin, source));
     }
 
     /// <summary>A new place for a connection of somebody.</summary>
@@ -120,13 +142,15 @@ internal sealed class JanusRoom
     {
         CheckOpen();
         var handle = await JanusHandle.AttachAsync(_life, _session, cancel).ConfigureAwait(false);
-        lock (_lock) _ends[handle.Id] = (end, handle);
+        lock (_lock)
+            _ends[handle.Id] = (end, handle);
         return handle;
     }
 
     public void Forget(JanusHandle handle)
     {
-        lock (_lock) _ends.Remove(handle.Id);
+        lock (_lock)
+            _ends.Remove(handle.Id);
     }
 
     public async Task MuteAsync(MediaStream stream, bool isMuted, CancellationToken cancel)
@@ -136,26 +160,36 @@ internal sealed class JanusRoom
             await _life.AdministerAsync(Plugin.Mute(feed, relayed, isMuted), cancel).ConfigureAwait(false);
 
         // Not by who is known to send: Janus tells of that when it flows, and somebody who is muted would be heard until then.
-        if (People.Find(stream.Person)?.Sender is not { } person || person.MidOf(stream.Kind) is not { } mid) throw new MediaException(MediaFailure.NotThere, $"{stream.Person} sends no {stream.Kind} in media room {_name}.");
+        if (People.Find(stream.Person)?.Sender is not { } person || person.MidOf(stream.Kind) is not { } mid)
+            throw new MediaException(
+                MediaFailure.NotThere,
+                $"{stream.Person} sends no {stream.Kind} in media room {_name}."
+            );
         (await _life.AdministerAsync(Plugin.Mute(person.Feed, mid, isMuted), cancel).ConfigureAwait(false)).OrThrow();
         // Without a whole picture the others would see nothing for seconds.
-        if (!isMuted && stream.Kind != MediaKind.Audio && person.Handle is { } sender) await sender.AskAsync(VideoRoom.Refresh(mid), cancel).ConfigureAwait(false);
+        if (!isMuted && stream.Kind != MediaKind.Audio && person.Handle is { } sender)
+            await sender.AskAsync(VideoRoom.Refresh(mid), cancel).ConfigureAwait(false);
     }
 
     /// <summary>Grows, so that of two connections of a person the newer one is known.</summary>
     public long NextNumber() => Interlocked.Increment(ref _number);
 
-    public Task KeepAliveAsync(CancellationToken cancel) => _state == State.Open ? _life.AskAsync(JanusRequest.KeepAlive(_session), cancel) : Task.CompletedTask;
+    public Task KeepAliveAsync(CancellationToken cancel) =>
+        _state == State.Open ? _life.AskAsync(JanusRequest.KeepAlive(_session), cancel) : Task.CompletedTask;
 
     /// <summary>Something happened in the room's session.</summary>
     public void Hear(JanusMessage message)
     {
         lock (_lock)
         {
-            if (_state != State.Open) return;
-            if (message.Type == "timeout") Lose("Janus ended the room's session.");
-            else if (message.Sender == _observer) Observe(message);
-            else if (message.Type == "event") (_ends.GetValueOrDefault(message.Sender).End as JanusReceiver)?.Hear(message.Data);
+            if (_state != State.Open)
+                return;
+            if (message.Type == "timeout")
+                Lose("Janus ended the room's session.");
+            else if (message.Sender == _observer)
+                Observe(message);
+            else if (message.Type == "event")
+                (_ends.GetValueOrDefault(message.Sender).End as JanusReceiver)?.Hear(message.Data);
             else if (message.Type is "hangup" or "detached" && _ends.Remove(message.Sender, out var ended))
             {
                 Tell(new MediaDropped(_name, ended.End.Person, ended.End.Way, message.Reason));
@@ -168,14 +202,19 @@ internal sealed class JanusRoom
     {
         if (message.Data.Text("videoroom") is "talking" or "stopped-talking")
         {
-            if (message.Data.Text("id") is { } feed && People.Has(feed) && FeedName.TryRead(feed, out var person, out _))
+            if (
+                message.Data.Text("id") is { } feed
+                && People.Has(feed)
+                && FeedName.TryRead(feed, out var person, out _)
+            )
                 Tell(new MediaSpeaking(_name, person, message.Data.Text("videoroom") == "talking"));
             return;
         }
         var before = Feeds;
         Feeds = before.Apply(message.Data, People.Has);
         // Also where the same comes by another connection: whoever receives it must choose again.
-        if (!Feeds.Streams.SequenceEqual(before.Streams)) Tell(new MediaSending(_name, [.. Feeds.Streams.Keys]));
+        if (!Feeds.Streams.SequenceEqual(before.Streams))
+            Tell(new MediaSending(_name, [.. Feeds.Streams.Keys]));
     }
 
     private async Task BeginAsync(MediaRoomOptions options, CancellationToken cancel)
@@ -206,7 +245,13 @@ internal sealed class JanusRoom
 
     private void Tell(MediaEvent happened)
     {
-        try { _listener(happened); }
-        catch (Exception cause) { _log.ListenerFailed(cause, _name); }
+        try
+        {
+            _listener(happened);
+        }
+        catch (Exception cause)
+        {
+            _log.ListenerFailed(cause, _name);
+        }
     }
 }

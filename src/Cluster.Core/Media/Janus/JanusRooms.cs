@@ -10,7 +10,12 @@ internal sealed class JanusRooms
     public ICollection<JanusRoom> All => _rooms.Values;
 
     /// <exception cref="MediaException">It is not there.</exception>
-    public JanusRoom this[string name] => Find(name) ?? throw new MediaException(MediaFailure.NotThere, $"Media room {name} is not open on this node. Open it first.");
+    public JanusRoom this[string name] =>
+        Find(name)
+        ?? throw new MediaException(
+            MediaFailure.NotThere,
+            $"Media room {name} is not open on this node. Open it first."
+        );
 
     public JanusRoom? Find(string name) => _rooms.GetValueOrDefault(name);
 
@@ -34,13 +39,19 @@ internal sealed class JanusRooms
     /// <summary>Janus ends sessions from which it hears nothing for a minute.</summary>
     public void KeepAlive(TimeSpan max)
     {
-        foreach (var room in All) _ = KeepAliveAsync(room, max);
+        foreach (var room in All)
+            _ = KeepAliveAsync(room, max);
     }
 
     private static async Task KeepAliveAsync(JanusRoom room, TimeSpan max)
     {
         using var limit = new CancellationTokenSource(max);
-        try { await room.KeepAliveAsync(limit.Token).ConfigureAwait(false); }
-        catch (Exception cause) when (cause is MediaException or OperationCanceledException) { /* The next one comes in time; if not, Janus says so. */ }
+        try
+        {
+            await room.KeepAliveAsync(limit.Token).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is MediaException or OperationCanceledException)
+        { /* The next one comes in time; if not, Janus says so. */
+        }
     }
 }

@@ -4,15 +4,19 @@ namespace ActorCluster.Media.Janus;
 internal sealed class PendingRequest(JanusRequest request)
 {
     // Whoever awaits it must not run on the loop that reads.
-    private readonly TaskCompletionSource<JanusMessage> _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<JanusMessage> _source = new(
+        TaskCreationOptions.RunContinuationsAsynchronously
+    );
 
     public Task<JanusMessage> Answer => _source.Task;
 
     /// <summary>Takes the answer. False where it is another session's or handle's, or none that could be: then the request waits on.</summary>
     public bool Take(JanusMessage message)
     {
-        if (!IsOurs(message)) return false;
-        if (message.Type == "ack" && request.EndsInEvent) return true;
+        if (!IsOurs(message))
+            return false;
+        if (message.Type == "ack" && request.EndsInEvent)
+            return true;
         return _source.TrySetResult(message);
     }
 

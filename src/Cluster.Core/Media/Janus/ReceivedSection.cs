@@ -10,16 +10,20 @@ namespace ActorCluster.Media.Janus;
 internal readonly record struct ReceivedSection(string Mid, FeedStream Source, MediaStream Stream)
 {
     /// <summary>Those that carry something.</summary>
-    public static ImmutableArray<ReceivedSection> ReadAll(JsonElement told) => [.. told.Items("streams").Select(Read).OfType<ReceivedSection>()];
+    public static ImmutableArray<ReceivedSection> ReadAll(JsonElement told) =>
+        [.. told.Items("streams").Select(Read).OfType<ReceivedSection>()];
 
     private static ReceivedSection? Read(JsonElement section) =>
-        section.Text("mid") is { } mid && section.Text("feed_id") is { } feed && section.Text("feed_mid") is { } from
+        section.Text("mid") is { } mid
+        && section.Text("feed_id") is { } feed
+        && section.Text("feed_mid") is { } from
         && StreamOf(feed, section.Text("feed_description")) is { } stream
             ? new(mid, new(feed, from), stream)
             : null;
 
     private static MediaStream? StreamOf(string feed, string? description) =>
         RemotePublisher.Is(feed) ? RemotePublisher.StreamOf(description)
-        : FeedName.TryRead(feed, out var person, out _) && RoomFeeds.TryReadKind(description, out var kind) ? new MediaStream(person, kind)
+        : FeedName.TryRead(feed, out var person, out _) && RoomFeeds.TryReadKind(description, out var kind)
+            ? new MediaStream(person, kind)
         : null;
 }

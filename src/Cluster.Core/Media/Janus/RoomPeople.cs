@@ -16,8 +16,13 @@ internal sealed class RoomPeople(Func<string, JanusPerson> make)
         {
             lock (_lock)
             {
-                if (_people.TryGetValue(name, out var known)) return known;
-                if (_people.Count >= Max) throw new MediaException(MediaFailure.Full, $"{Max:N0} people are in this media room. Remove those who left.");
+                if (_people.TryGetValue(name, out var known))
+                    return known;
+                if (_people.Count >= Max)
+                    throw new MediaException(
+                        MediaFailure.Full,
+                        $"{Max:N0} people are in this media room. Remove those who left."
+                    );
                 return _people[name] = make(name);
             }
         }
@@ -25,18 +30,23 @@ internal sealed class RoomPeople(Func<string, JanusPerson> make)
 
     public JanusPerson? Find(string name)
     {
-        lock (_lock) return _people.GetValueOrDefault(name);
+        lock (_lock)
+            return _people.GetValueOrDefault(name);
     }
 
     public JanusPerson? Remove(string name)
     {
-        lock (_lock) return _people.Remove(name, out var known) ? known : null;
+        lock (_lock)
+            return _people.Remove(name, out var known) ? known : null;
     }
 
     /// <summary>Whether Janus has this name of a connection from us.</summary>
     public bool Has(string feed)
     {
-        lock (_lock) return FeedName.TryRead(feed, out var name, out _) && _people.TryGetValue(name, out var known) && known.Sender.Feed == feed;
+        lock (_lock)
+            return FeedName.TryRead(feed, out var name, out _)
+                && _people.TryGetValue(name, out var known)
+                && known.Sender.Feed == feed;
     }
 
     /// <summary>Whether somebody has subscribed to a stream of that feed.</summary>
@@ -47,6 +57,7 @@ internal sealed class RoomPeople(Func<string, JanusPerson> make)
 
     private List<ReceivedSection> Sections()
     {
-        lock (_lock) return [.. _people.Values.Where(p => p.Receiver.Handle is not null).SelectMany(p => p.Receiver.Sections)];
+        lock (_lock)
+            return [.. _people.Values.Where(p => p.Receiver.Handle is not null).SelectMany(p => p.Receiver.Sections)];
     }
 }

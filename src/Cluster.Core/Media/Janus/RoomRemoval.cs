@@ -8,7 +8,8 @@ namespace ActorCluster.Media.Janus;
 /// </summary>
 internal static class RoomRemoval
 {
-    private static readonly TimeSpan s_afterLast = TimeSpan.FromMilliseconds(50), s_poll = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_afterLast = TimeSpan.FromMilliseconds(50),
+        s_poll = TimeSpan.FromMilliseconds(20);
 
     /// <param name="life">Where it is.</param>
     /// <param name="room">Which.</param>
@@ -17,20 +18,35 @@ internal static class RoomRemoval
     /// <exception cref="MediaException">The same.</exception>
     public static async Task RunAsync(JanusLife life, VideoRoom room, long session, CancellationToken cancel)
     {
-        if ((await life.AdministerAsync(room.Lock(RandomNumberGenerator.GetHexString(32)), cancel).ConfigureAwait(false)).Error == JanusErrors.NoSuchRoom) return;
+        if (
+            (
+                await life.AdministerAsync(room.Lock(RandomNumberGenerator.GetHexString(32)), cancel)
+                    .ConfigureAwait(false)
+            ).Error == JanusErrors.NoSuchRoom
+        )
+            return;
         var feeds = (await ListAsync(life, room, cancel).ConfigureAwait(false)).ToLookup(RemotePublisher.Is);
-        foreach (var feed in feeds[false]) await life.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
+        foreach (var feed in feeds[false])
+            await life.AdministerAsync(room.Kick(feed), cancel).ConfigureAwait(false);
         if (session != 0)
         {
             // Those who only receive are on no list; with the session they are out too.
-            try { await life.AskAsync(JanusRequest.DestroySession(session), cancel).ConfigureAwait(false); }
-            catch (MediaException cause) when (cause.Kind == MediaFailure.NotThere) { /* An earlier try did it. */ }
+            try
+            {
+                await life.AskAsync(JanusRequest.DestroySession(session), cancel).ConfigureAwait(false);
+            }
+            catch (MediaException cause) when (cause.Kind == MediaFailure.NotThere)
+            { /* An earlier try did it. */
+            }
         }
-        foreach (var feed in feeds[true]) await life.AdministerAsync(room.RemoveRemote(feed), cancel).ConfigureAwait(false);
-        while ((await ListAsync(life, room, cancel).ConfigureAwait(false)).Length > 0) await Task.Delay(s_poll, cancel).ConfigureAwait(false);
+        foreach (var feed in feeds[true])
+            await life.AdministerAsync(room.RemoveRemote(feed), cancel).ConfigureAwait(false);
+        while ((await ListAsync(life, room, cancel).ConfigureAwait(false)).Length > 0)
+            await Task.Delay(s_poll, cancel).ConfigureAwait(false);
         await Task.Delay(s_afterLast, cancel).ConfigureAwait(false);
         var destroyed = await life.AdministerAsync(room.Destroy(), cancel).ConfigureAwait(false);
-        if (destroyed.Error != JanusErrors.NoSuchRoom) destroyed.OrThrow();
+        if (destroyed.Error != JanusErrors.NoSuchRoom)
+            destroyed.OrThrow();
     }
 
     /// <summary>The feeds that Janus has in a room.</summary>

@@ -12,7 +12,9 @@ internal sealed record BlockCommand(string User, bool IsOff = false) : RoomComma
     public override RoomEffects Effects => RoomEffects.None;
 
     public override Rejection? Validate(RoomKind kind) =>
-        kind == RoomKind.Direct ? null : Rejection.Invalid("room", "To block a user, name the direct conversation with them.");
+        kind == RoomKind.Direct
+            ? null
+            : Rejection.Invalid("room", "To block a user, name the direct conversation with them.");
 }
 
 /// <summary>The other user can neither write to this one nor invite them, or can again.</summary>
@@ -27,7 +29,17 @@ internal sealed class BlockCodec : IRoomCodec
 {
     public void Register(RoomCodecs codecs)
     {
-        codecs.Command<BlockCommand>(20, "Block", block => new() { Off = block.IsOff }, wire => new(wire.User, wire.Off), "actorcluster:blocks");
-        codecs.Event<BlockedEvent>("room.blocked.v1", blocked => new() { Off = blocked.IsOff }, wire => new(wire.User, wire.Off));
+        codecs.Command<BlockCommand>(
+            20,
+            "Block",
+            block => new() { Off = block.IsOff },
+            wire => new(wire.User, wire.Off),
+            "actorcluster:blocks"
+        );
+        codecs.Event<BlockedEvent>(
+            "room.blocked.v1",
+            blocked => new() { Off = blocked.IsOff },
+            wire => new(wire.User, wire.Off)
+        );
     }
 }

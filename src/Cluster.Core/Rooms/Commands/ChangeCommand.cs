@@ -10,9 +10,10 @@ internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
     /// <summary>The message as it reads now; null if there is none.</summary>
     public SaidEvent? Original { get; init; }
 
-    public override Rejection? Validate(RoomKind kind) => RoomTraits.Of(kind) is { HasPlainMessages: true } plain
-        ? Rejection.Invalid("room", $"Messages of a {plain.Noun} can only be deleted.")
-        : null;
+    public override Rejection? Validate(RoomKind kind) =>
+        RoomTraits.Of(kind) is { HasPlainMessages: true } plain
+            ? Rejection.Invalid("room", $"Messages of a {plain.Noun} can only be deleted.")
+            : null;
 }
 
 /// <summary>An earlier message reads differently from here on. Its row is rewritten in the same commit.</summary>

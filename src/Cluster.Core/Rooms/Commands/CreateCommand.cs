@@ -33,10 +33,14 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     public override string? Capability => Type.Length + Data.Length > 0 ? CustomData.Capability : null;
 
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessLine(Title, "title") ?? Rejection.UnlessLine(Topic, "topic") ?? CustomData.Validate(Type, Data)
-        ?? (RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
-            ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
-            : null);
+        Rejection.UnlessLine(Title, "title")
+        ?? Rejection.UnlessLine(Topic, "topic")
+        ?? CustomData.Validate(Type, Data)
+        ?? (
+            RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
+                ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
+                : null
+        );
 }
 
 /// <summary>The room exists, with its first member.</summary>
@@ -69,7 +73,13 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
 
     public override EventFacts Describe() =>
-        new(RoomEntryKind.Created) { Title = Title, Text = Topic.Length > 0 ? Topic : null, Type = Type, Data = Data };
+        new(RoomEntryKind.Created)
+        {
+            Title = Title,
+            Text = Topic.Length > 0 ? Topic : null,
+            Type = Type,
+            Data = Data,
+        };
 }
 
 internal sealed class CreateCodec : IRoomCodec
@@ -77,32 +87,55 @@ internal sealed class CreateCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<CreateCommand>(
-            0, "Create",
-            create => new() { Attended = create.IsAttended, Title = create.Title, Topic = create.Topic, Type = create.Type, Data = create.Data, Device = create.Device },
-            wire => new(wire.User) { IsAttended = wire.Attended, Title = wire.Title, Topic = wire.Topic, Type = wire.Type, Data = wire.Data, Device = wire.Device });
+            0,
+            "Create",
+            create =>
+                new()
+                {
+                    Attended = create.IsAttended,
+                    Title = create.Title,
+                    Topic = create.Topic,
+                    Type = create.Type,
+                    Data = create.Data,
+                    Device = create.Device,
+                },
+            wire =>
+                new(wire.User)
+                {
+                    IsAttended = wire.Attended,
+                    Title = wire.Title,
+                    Topic = wire.Topic,
+                    Type = wire.Type,
+                    Data = wire.Data,
+                    Device = wire.Device,
+                }
+        );
         codecs.Event<CreatedEvent>(
             "room.created.v1",
-            created => new()
-            {
-                Attended = created.IsAttended,
-                Owned = created.IsOwned,
-                Title = created.Title,
-                Topic = created.Topic,
-                Type = created.Type,
-                Data = created.Data,
-                Device = created.Device,
-                Admin = created.IsAdmin,
-            },
-            wire => new(wire.User)
-            {
-                IsAttended = wire.Attended,
-                IsOwned = wire.Owned,
-                Title = wire.Title,
-                Topic = wire.Topic,
-                Type = wire.Type,
-                Data = wire.Data,
-                Device = wire.Device,
-                IsAdmin = wire.Admin,
-            });
+            created =>
+                new()
+                {
+                    Attended = created.IsAttended,
+                    Owned = created.IsOwned,
+                    Title = created.Title,
+                    Topic = created.Topic,
+                    Type = created.Type,
+                    Data = created.Data,
+                    Device = created.Device,
+                    Admin = created.IsAdmin,
+                },
+            wire =>
+                new(wire.User)
+                {
+                    IsAttended = wire.Attended,
+                    IsOwned = wire.Owned,
+                    Title = wire.Title,
+                    Topic = wire.Topic,
+                    Type = wire.Type,
+                    Data = wire.Data,
+                    Device = wire.Device,
+                    IsAdmin = wire.Admin,
+                }
+        );
     }
 }

@@ -19,8 +19,18 @@ internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, O
 
     public override SaidEvent Apply(SaidEvent message, long seq)
     {
-        if (message.Stream == StreamState.Open) message = message with { EndedBy = seq };
-        return message with { Text = "", Type = "", Data = "", IsDeleted = true, Reactions = [], Files = [], Stream = StreamState.None };
+        if (message.Stream == StreamState.Open)
+            message = message with { EndedBy = seq };
+        return message with
+        {
+            Text = "",
+            Type = "",
+            Data = "",
+            IsDeleted = true,
+            Reactions = [],
+            Files = [],
+            Stream = StreamState.None,
+        };
     }
 
     public override EventFacts Describe() => new(RoomEntryKind.Deleted) { Of = Of };
@@ -31,6 +41,10 @@ internal sealed class DeleteCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<DeleteCommand>(8, "Delete", delete => new() { Of = delete.Of }, wire => new(wire.User, wire.Of));
-        codecs.Event<DeletedEvent>(RoomWire.Deleted, deleted => new() { Of = deleted.Of }, wire => new(wire.User, wire.Of));
+        codecs.Event<DeletedEvent>(
+            RoomWire.Deleted,
+            deleted => new() { Of = deleted.Of },
+            wire => new(wire.User, wire.Of)
+        );
     }
 }

@@ -12,7 +12,10 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
 
     public override uint Mark => MarkOf("edit", Text, Data, Of);
 
-    public override string? Capability => User.Length == 0 ? StreamCodec.Capability : Data.Length > 0 ? CustomData.Capability : null;
+    public override string? Capability =>
+        User.Length == 0 ? StreamCodec.Capability
+        : Data.Length > 0 ? CustomData.Capability
+        : null;
 
     public override int TextLength => Text.Length + Data.Length;
 
@@ -42,15 +45,36 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
 
     /// <summary>With the content that a stored message has from this event, whose sequence number is given.</summary>
     public EditedEvent WithContentOf(RoomEvent? message, long seq) =>
-        message is SaidEvent { IsDeleted: false } said && said.EditedBy == seq ? this with { Text = said.Text, Data = said.Data } : this;
+        message is SaidEvent { IsDeleted: false } said && said.EditedBy == seq
+            ? this with
+            {
+                Text = said.Text,
+                Data = said.Data,
+            }
+            : this;
 
     public override SaidEvent Apply(SaidEvent message, long seq)
     {
-        if (EndsStream && message.Stream == StreamState.Open) message = message with { Stream = Stream, EndedBy = seq };
-        return Text is null || message.IsDeleted || message.EditedBy > seq ? message : message with { Text = Text, Data = Data, EditedBy = seq };
+        if (EndsStream && message.Stream == StreamState.Open)
+            message = message with { Stream = Stream, EndedBy = seq };
+        return Text is null || message.IsDeleted || message.EditedBy > seq
+            ? message
+            : message with
+            {
+                Text = Text,
+                Data = Data,
+                EditedBy = seq,
+            };
     }
 
-    public override EventFacts Describe() => new(RoomEntryKind.Edited) { Of = Of, Text = Text, Data = Data, Stream = Stream };
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Edited)
+        {
+            Of = Of,
+            Text = Text,
+            Data = Data,
+            Stream = Stream,
+        };
 }
 
 internal sealed class EditCodec : IRoomCodec
@@ -58,14 +82,35 @@ internal sealed class EditCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<EditCommand>(
-            7, "Edit",
-            edit => new() { Of = edit.Of, Text = edit.Text, Data = edit.Data },
-            wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data });
+            7,
+            "Edit",
+            edit =>
+                new()
+                {
+                    Of = edit.Of,
+                    Text = edit.Text,
+                    Data = edit.Data,
+                },
+            wire => new(wire.User, wire.Of, wire.Text) { Data = wire.Data }
+        );
         codecs.Event<EditedEvent>(
             RoomWire.Edited,
-            edited => edited.Text is null
-                ? new() { Of = edited.Of, Stream = (int)edited.Stream }
-                : new() { Of = edited.Of, Stream = (int)edited.Stream, Text = edited.Text, Data = edited.Data },
-            wire => new(wire.User, wire.Of, wire.HasText ? wire.Text : null) { Data = wire.Data, Stream = (StreamState)wire.Stream });
+            edited =>
+                edited.Text is null
+                    ? new() { Of = edited.Of, Stream = (int)edited.Stream }
+                    : new()
+                    {
+                        Of = edited.Of,
+                        Stream = (int)edited.Stream,
+                        Text = edited.Text,
+                        Data = edited.Data,
+                    },
+            wire =>
+                new(wire.User, wire.Of, wire.HasText ? wire.Text : null)
+                {
+                    Data = wire.Data,
+                    Stream = (StreamState)wire.Stream,
+                }
+        );
     }
 }

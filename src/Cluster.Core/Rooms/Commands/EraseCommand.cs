@@ -56,10 +56,16 @@ internal sealed class EraseCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<EraseCommand>(
-            30, "Erase",
+            30,
+            "Erase",
             erase => new() { Of = erase.UpTo, Act = (int)erase.Kept },
             wire => new(wire.User) { UpTo = wire.Of, Kept = (Gains)wire.Act },
-            Capability);
-        codecs.Event<ErasedEvent>("room.erased.v1", erased => new() { Of = erased.UpTo }, wire => new(wire.User, wire.Of));
+            Capability
+        );
+        codecs.Event<ErasedEvent>(
+            "room.erased.v1",
+            erased => new() { Of = erased.UpTo },
+            wire => new(wire.User, wire.Of)
+        );
     }
 }

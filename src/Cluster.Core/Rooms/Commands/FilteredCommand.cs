@@ -12,5 +12,6 @@ internal sealed class FilteredCodec : IRoomCodec
 {
     public const string Capability = "actorcluster:filters";
 
-    public void Register(RoomCodecs codecs) => codecs.Command<FilteredCommand>(12, "Filtered", _ => new(), wire => new(wire.User), Capability);
+    public void Register(RoomCodecs codecs) =>
+        codecs.Command<FilteredCommand>(12, "Filtered", _ => new(), wire => new(wire.User), Capability);
 }

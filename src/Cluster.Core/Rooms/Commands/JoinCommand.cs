@@ -44,12 +44,41 @@ internal sealed class JoinCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<JoinCommand>(
-            1, "Join",
-            join => new() { Attended = join.IsAttended, Device = join.Device, Of = join.GuestLink + 1 ?? 0 },
-            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, GuestLink = wire.Of > 0 ? wire.Of - 1 : null });
+            1,
+            "Join",
+            join =>
+                new()
+                {
+                    Attended = join.IsAttended,
+                    Device = join.Device,
+                    Of = join.GuestLink + 1 ?? 0,
+                },
+            wire =>
+                new(wire.User)
+                {
+                    IsAttended = wire.Attended,
+                    Device = wire.Device,
+                    GuestLink = wire.Of > 0 ? wire.Of - 1 : null,
+                }
+        );
         codecs.Event<JoinedEvent>(
             RoomWire.Joined,
-            joined => new() { Attended = joined.IsAttended, Device = joined.Device, Admin = joined.IsAdmin, Audience = joined.IsOfAudience },
-            wire => new(wire.User) { IsAttended = wire.Attended, Device = wire.Device, IsAdmin = wire.Admin, IsOfAudience = wire.Audience });
+            joined =>
+                new()
+                {
+                    Attended = joined.IsAttended,
+                    Device = joined.Device,
+                    Admin = joined.IsAdmin,
+                    Audience = joined.IsOfAudience,
+                },
+            wire =>
+                new(wire.User)
+                {
+                    IsAttended = wire.Attended,
+                    Device = wire.Device,
+                    IsAdmin = wire.Admin,
+                    IsOfAudience = wire.Audience,
+                }
+        );
     }
 }

@@ -33,6 +33,7 @@ internal sealed class LeaveCodec : IRoomCodec
         codecs.Event<LeftEvent>(
             "room.left.v1",
             left => new() { Off = left.IsReplaced, Audience = left.IsOfAudience },
-            wire => new(wire.User) { IsReplaced = wire.Off, IsOfAudience = wire.Audience });
+            wire => new(wire.User) { IsReplaced = wire.Off, IsOfAudience = wire.Audience }
+        );
     }
 }

@@ -20,15 +20,21 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
 
     public override int TextLength => Whom.Length + Text.Length;
 
-    public static bool ConcernsTheRoom(RoomAct act) => act is RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open;
+    public static bool ConcernsTheRoom(RoomAct act) =>
+        act is RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open;
 
     public override Rejection? Validate(RoomKind kind)
     {
-        if (!Enum.IsDefined(Act)) return Rejection.OutOfRange("act", "There is no such act.");
-        if (Act is RoomAct.Title or RoomAct.Topic) return Rejection.UnlessLine(Text, "text");
+        if (!Enum.IsDefined(Act))
+            return Rejection.OutOfRange("act", "There is no such act.");
+        if (Act is RoomAct.Title or RoomAct.Topic)
+            return Rejection.UnlessLine(Text, "text");
         return ConcernsTheRoom(Act) || ChatNames.IsUser(Whom)
             ? null
-            : Rejection.Invalid("whom", $"do: {$"{Act}".ToLowerInvariant()} needs whom, a name of 1 to {ChatNames.CharactersMax} characters.");
+            : Rejection.Invalid(
+                "whom",
+                $"do: {$"{Act}".ToLowerInvariant()} needs whom, a name of 1 to {ChatNames.CharactersMax} characters."
+            );
     }
 }
 
@@ -44,7 +50,12 @@ internal sealed record ManagedEvent(string User, RoomAct Act, string Whom, strin
     public override bool Invites(string user) => Act == RoomAct.Invite && user == Whom;
 
     public override EventFacts Describe() =>
-        new(RoomEntryKind.Did) { Act = Act, Whom = Whom, Text = Act is RoomAct.Title or RoomAct.Topic ? Text : null };
+        new(RoomEntryKind.Did)
+        {
+            Act = Act,
+            Whom = Whom,
+            Text = Act is RoomAct.Title or RoomAct.Topic ? Text : null,
+        };
 }
 
 internal sealed class ManageCodec : IRoomCodec
@@ -52,20 +63,34 @@ internal sealed class ManageCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ManageCommand>(
-            6, "Manage",
-            manage => new() { Act = (int)manage.Act, Whom = manage.Whom, Text = manage.Text, Off = manage.Renews },
-            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text) { Renews = wire.Off });
-        codecs.Event<ManagedEvent>("room.managed.v1", Write, wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text));
+            6,
+            "Manage",
+            manage =>
+                new()
+                {
+                    Act = (int)manage.Act,
+                    Whom = manage.Whom,
+                    Text = manage.Text,
+                    Off = manage.Renews,
+                },
+            wire => new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text) { Renews = wire.Off }
+        );
+        codecs.Event<ManagedEvent>("room.managed.v1", Write, wire =>
+            new(wire.User, ActOf(wire.Act), wire.Whom, wire.Text)
+        );
     }
 
     private static Wire.RoomEvent Write(ManagedEvent managed)
     {
         var wire = new Wire.RoomEvent { Act = (int)managed.Act, Whom = managed.Whom };
-        if (managed.Text.Length > 0) wire.Text = managed.Text;
+        if (managed.Text.Length > 0)
+            wire.Text = managed.Text;
         return wire;
     }
 
     /// <exception cref="InvalidDataException">A later release wrote it.</exception>
     private static RoomAct ActOf(int act) =>
-        Enum.IsDefined((RoomAct)act) ? (RoomAct)act : throw new InvalidDataException($"A room knows no act {act}; update this node.");
+        Enum.IsDefined((RoomAct)act)
+            ? (RoomAct)act
+            : throw new InvalidDataException($"A room knows no act {act}; update this node.");
 }

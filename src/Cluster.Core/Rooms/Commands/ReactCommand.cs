@@ -13,9 +13,13 @@ internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsO
 
     public override RoomEffects Effects => RoomEffects.Speak;
 
-    public override Rejection? Validate(RoomKind kind) => base.Validate(kind) ?? (ChatNames.IsEmoji(Emoji)
-        ? null
-        : Rejection.Invalid("emoji", $"A reaction is one emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units."));
+    public override Rejection? Validate(RoomKind kind) =>
+        base.Validate(kind)
+        ?? (
+            ChatNames.IsEmoji(Emoji)
+                ? null
+                : Rejection.Invalid("emoji", $"A reaction is one emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.")
+        );
 }
 
 /// <summary>The user added an emoji to a message, or took it back.</summary>
@@ -28,14 +32,24 @@ internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsO
     public override SaidEvent Apply(SaidEvent message, long seq)
     {
         var before = message.Reactions.FirstOrDefault(r => r.Emoji == Emoji);
-        if (message.IsDeleted || (before?.Users.Contains(User) ?? false) != IsOff) return message;
-        if (before is null) return message with { Reactions = [.. message.Reactions, new Reaction(Emoji, [User])] };
+        if (message.IsDeleted || (before?.Users.Contains(User) ?? false) != IsOff)
+            return message;
+        if (before is null)
+            return message with { Reactions = [.. message.Reactions, new Reaction(Emoji, [User])] };
         var after = before with { Users = IsOff ? [.. before.Users.Where(u => u != User)] : [.. before.Users, User] };
-        return message with { Reactions = [.. message.Reactions.Select(r => r == before ? after : r).Where(r => r.Users.Count > 0)] };
+        return message with
+        {
+            Reactions = [.. message.Reactions.Select(r => r == before ? after : r).Where(r => r.Users.Count > 0)],
+        };
     }
 
     public override EventFacts Describe() =>
-        new(RoomEntryKind.Reacted) { Of = Of, Text = Emoji.Length > 0 ? Emoji : null, IsOff = IsOff };
+        new(RoomEntryKind.Reacted)
+        {
+            Of = Of,
+            Text = Emoji.Length > 0 ? Emoji : null,
+            IsOff = IsOff,
+        };
 }
 
 /// <summary>An emoji under a message, with the users who added it, the earliest first.</summary>
@@ -46,12 +60,27 @@ internal sealed class ReactCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<ReactCommand>(
-            9, "React",
-            react => new() { Of = react.Of, Text = react.Emoji, Off = react.IsOff },
-            wire => new(wire.User, wire.Of, wire.Text, wire.Off));
+            9,
+            "React",
+            react =>
+                new()
+                {
+                    Of = react.Of,
+                    Text = react.Emoji,
+                    Off = react.IsOff,
+                },
+            wire => new(wire.User, wire.Of, wire.Text, wire.Off)
+        );
         codecs.Event<ReactedEvent>(
             "room.reacted.v1",
-            reacted => new() { Of = reacted.Of, Text = reacted.Emoji, Off = reacted.IsOff },
-            wire => new(wire.User, wire.Of, wire.Text, wire.Off));
+            reacted =>
+                new()
+                {
+                    Of = reacted.Of,
+                    Text = reacted.Emoji,
+                    Off = reacted.IsOff,
+                },
+            wire => new(wire.User, wire.Of, wire.Text, wire.Off)
+        );
     }
 }

@@ -28,33 +28,59 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     public bool IsSystem => User.Length == 0;
 
     public override uint Mark =>
-        MarkOf(IsStreamed ? "stream" : "say", Text, HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files), Reply);
+        MarkOf(
+            IsStreamed ? "stream" : "say",
+            Text,
+            HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files),
+            Reply
+        );
 
-    public override string? Capability => IsStreamed ? StreamCodec.Capability : HasData || IsSystem ? CustomData.Capability : null;
+    public override string? Capability =>
+        IsStreamed ? StreamCodec.Capability
+        : HasData || IsSystem ? CustomData.Capability
+        : null;
 
-    public override int TextLength => Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
+    public override int TextLength =>
+        Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(id => id.Length));
 
     public override RoomEffects Effects => RoomEffects.Speak;
 
     private bool HasData => Type.Length + Data.Length > 0;
 
     public override Rejection? Validate(RoomKind kind) =>
-        Rejection.UnlessText(Text, "text") ?? CustomData.Validate(Type, Data) ?? (Files.Count == 0 ? null : ValidateFiles(kind))
+        Rejection.UnlessText(Text, "text")
+        ?? CustomData.Validate(Type, Data)
+        ?? (Files.Count == 0 ? null : ValidateFiles(kind))
         ?? (IsStreamed ? ValidateStream(kind) : null);
 
     /// <summary>The message, once the room has accepted it.</summary>
     public SaidEvent ToEvent() =>
-        new(User, Text) { Reply = Reply, Files = Found, Type = Type, Data = Data, Stream = IsStreamed ? StreamState.Open : StreamState.None };
+        new(User, Text)
+        {
+            Reply = Reply,
+            Files = Found,
+            Type = Type,
+            Data = Data,
+            Stream = IsStreamed ? StreamState.Open : StreamState.None,
+        };
 
-    private static Rejection? ValidateStream(RoomKind kind) => RoomTraits.Of(kind) is { HasPlainMessages: true } plain
-        ? Rejection.Invalid("room", $"There are no streamed messages in a {plain.Noun}.")
-        : null;
+    private static Rejection? ValidateStream(RoomKind kind) =>
+        RoomTraits.Of(kind) is { HasPlainMessages: true } plain
+            ? Rejection.Invalid("room", $"There are no streamed messages in a {plain.Noun}.")
+            : null;
 
     private Rejection? ValidateFiles(RoomKind kind)
     {
-        if (RoomTraits.Of(kind) is { HasPlainMessages: true } plain) return Rejection.Invalid("files", $"There are no files in a {plain.Noun}.");
-        return Files.Count > RoomFile.PerMessageMax || !Files.All(RoomFile.IsId) || Files.Distinct(StringComparer.Ordinal).Count() < Files.Count
-            ? Rejection.Invalid("files", $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice.")
+        if (RoomTraits.Of(kind) is { HasPlainMessages: true } plain)
+            return Rejection.Invalid("files", $"There are no files in a {plain.Noun}.");
+        return
+            Files.Count > RoomFile.PerMessageMax
+            || !Files.All(RoomFile.IsId)
+            || Files.Distinct(StringComparer.Ordinal).Count() < Files.Count
+            ? Rejection.Invalid(
+                "files",
+                $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice."
+            )
             : null;
     }
 }
@@ -93,21 +119,25 @@ internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
     public bool HasReactionOf(string user) => Reactions.Any(reaction => reaction.Users.Contains(user));
 
     public override int TextLength =>
-        Text.Length + Type.Length + Data.Length + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
+        Text.Length
+        + Type.Length
+        + Data.Length
+        + (Files.Count == 0 ? 0 : Files.Sum(file => file.Id.Length + file.Name.Length + file.Type.Length));
 
-    public override EventFacts Describe() => new(RoomEntryKind.Said)
-    {
-        Text = Text,
-        IsSystem = User.Length == 0,
-        Type = Type,
-        Data = Data,
-        Reply = Reply,
-        IsDeleted = IsDeleted,
-        IsEdited = EditedBy > EndedBy && !IsDeleted,
-        Stream = Stream,
-        Files = Files,
-        Reactions = Reactions,
-    };
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Said)
+        {
+            Text = Text,
+            IsSystem = User.Length == 0,
+            Type = Type,
+            Data = Data,
+            Reply = Reply,
+            IsDeleted = IsDeleted,
+            IsEdited = EditedBy > EndedBy && !IsDeleted,
+            Stream = Stream,
+            Files = Files,
+            Reactions = Reactions,
+        };
 }
 
 internal sealed class SayCodec : IRoomCodec
@@ -115,50 +145,73 @@ internal sealed class SayCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<SayCommand>(
-            3, "Say",
-            say => new()
-            {
-                Text = say.Text,
-                Of = say.Reply,
-                Files = { say.Files },
-                Type = say.Type,
-                Data = say.Data,
-                Stream = (int)(say.IsStreamed ? StreamState.Open : StreamState.None),
-            },
-            wire => new(wire.User, wire.Text)
-            {
-                Reply = wire.Of,
-                IsStreamed = wire.Stream != 0,
-                Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
-                Type = wire.Type,
-                Data = wire.Data,
-            });
+            3,
+            "Say",
+            say =>
+                new()
+                {
+                    Text = say.Text,
+                    Of = say.Reply,
+                    Files = { say.Files },
+                    Type = say.Type,
+                    Data = say.Data,
+                    Stream = (int)(say.IsStreamed ? StreamState.Open : StreamState.None),
+                },
+            wire =>
+                new(wire.User, wire.Text)
+                {
+                    Reply = wire.Of,
+                    IsStreamed = wire.Stream != 0,
+                    Files = wire.Files.Count == 0 ? [] : [.. wire.Files],
+                    Type = wire.Type,
+                    Data = wire.Data,
+                }
+        );
         codecs.Event<SaidEvent>(RoomWire.Message, Write, Read);
     }
 
     private static Wire.RoomEvent Write(SaidEvent said)
     {
-        var wire = new Wire.RoomEvent { Of = said.Reply, EditedBy = said.EditedBy, Deleted = said.IsDeleted, Type = said.Type, Data = said.Data };
+        var wire = new Wire.RoomEvent
+        {
+            Of = said.Reply,
+            EditedBy = said.EditedBy,
+            Deleted = said.IsDeleted,
+            Type = said.Type,
+            Data = said.Data,
+        };
         wire.Stream = (int)said.Stream;
         wire.EndedBy = said.EndedBy;
-        if (said.Text.Length > 0) wire.Text = said.Text;
+        if (said.Text.Length > 0)
+            wire.Text = said.Text;
         foreach (var (emoji, users) in said.Reactions)
             wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
         foreach (var (id, name, type, bytes) in said.Files)
-            wire.Files.Add(new Wire.RoomEvent.Types.File { Id = id, Name = name, Type = type, Bytes = bytes });
+            wire.Files.Add(
+                new Wire.RoomEvent.Types.File
+                {
+                    Id = id,
+                    Name = name,
+                    Type = type,
+                    Bytes = bytes,
+                }
+            );
         return wire;
     }
 
-    private static SaidEvent Read(Wire.RoomEvent wire) => new(wire.User, wire.Text)
-    {
-        Reply = wire.Of,
-        EditedBy = wire.EditedBy,
-        IsDeleted = wire.Deleted,
-        Stream = (StreamState)wire.Stream,
-        EndedBy = wire.EndedBy,
-        Type = wire.Type,
-        Data = wire.Data,
-        Reactions = wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],
-        Files = wire.Files.Count == 0 ? [] : [.. wire.Files.Select(f => new RoomFile(f.Id, f.Name, f.Type, f.Bytes))],
-    };
+    private static SaidEvent Read(Wire.RoomEvent wire) =>
+        new(wire.User, wire.Text)
+        {
+            Reply = wire.Of,
+            EditedBy = wire.EditedBy,
+            IsDeleted = wire.Deleted,
+            Stream = (StreamState)wire.Stream,
+            EndedBy = wire.EndedBy,
+            Type = wire.Type,
+            Data = wire.Data,
+            Reactions =
+                wire.Reactions.Count == 0 ? [] : [.. wire.Reactions.Select(r => new Reaction(r.Emoji, [.. r.Users]))],
+            Files =
+                wire.Files.Count == 0 ? [] : [.. wire.Files.Select(f => new RoomFile(f.Id, f.Name, f.Type, f.Bytes))],
+        };
 }

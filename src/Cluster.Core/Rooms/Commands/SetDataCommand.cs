@@ -31,7 +31,16 @@ internal sealed class SetDataCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<SetDataCommand>(
-            11, "SetData", set => new() { Type = set.Type, Data = set.Data }, wire => new(wire.User, wire.Type, wire.Data), CustomData.Capability);
-        codecs.Event<DataSetEvent>("room.data.v1", set => new() { Type = set.Type, Data = set.Data }, wire => new(wire.User, wire.Type, wire.Data));
+            11,
+            "SetData",
+            set => new() { Type = set.Type, Data = set.Data },
+            wire => new(wire.User, wire.Type, wire.Data),
+            CustomData.Capability
+        );
+        codecs.Event<DataSetEvent>(
+            "room.data.v1",
+            set => new() { Type = set.Type, Data = set.Data },
+            wire => new(wire.User, wire.Type, wire.Data)
+        );
     }
 }

@@ -24,7 +24,8 @@ internal sealed class MentionNames
     public static string Fold(string text)
     {
         var folded = new StringBuilder(text.Length);
-        foreach (var rune in NameForm.Of(text).EnumerateRunes()) folded.Append(Fold(rune).ToString());
+        foreach (var rune in NameForm.Of(text).EnumerateRunes())
+            folded.Append(Fold(rune).ToString());
         return NameForm.Of(folded.ToString()); // Some letters are composed only in lower case.
     }
 
@@ -33,21 +34,25 @@ internal sealed class MentionNames
         _users.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out var users) ? users : null;
 
     /// <summary>The letters that are listed here are those whose case depends on the language or the globalization mode.</summary>
-    private static Rune Fold(Rune rune) => rune.Value switch
-    {
-        >= '！' and <= '～' => Rune.ToLowerInvariant(new Rune(rune.Value - '！' + '!')),
-        'İ' or 'ı' => new Rune('i'),
-        'ſ' => new Rune('s'),
-        '\u00B5' => new Rune('\u03BC'),
-        '’' => new Rune('\''), // Phones type it for an apostrophe.
-        _ => Rune.ToLowerInvariant(Rune.ToUpperInvariant(rune)),
-    };
+    private static Rune Fold(Rune rune) =>
+        rune.Value switch
+        {
+            >= '！' and <= '～' => Rune.ToLowerInvariant(new Rune(rune.Value - '！' + '!')),
+            'İ' or 'ı' => new Rune('i'),
+            'ſ' => new Rune('s'),
+            '\u00B5' => new Rune('\u03BC'),
+            '’' => new Rune('\''), // Phones type it for an apostrophe.
+            _ => Rune.ToLowerInvariant(Rune.ToUpperInvariant(rune)),
+        };
 
     private void Add(string name, string user)
     {
-        if (name.Length == 0 || Fold(name).TrimStart('@') is not { Length: > 0 } key) return;
-        if (!_users.TryGetValue(key, out var users)) _users[key] = users = [];
-        if (users.Count == 0 || users[^1] != user) users.Add(user);
+        if (name.Length == 0 || Fold(name).TrimStart('@') is not { Length: > 0 } key)
+            return;
+        if (!_users.TryGetValue(key, out var users))
+            _users[key] = users = [];
+        if (users.Count == 0 || users[^1] != user)
+            users.Add(user);
         Longest = Math.Max(Longest, key.Length);
     }
 }

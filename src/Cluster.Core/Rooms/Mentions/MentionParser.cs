@@ -20,7 +20,8 @@ internal static partial class MentionParser
         var taken = 0;
         foreach (var match in Matches(text, names))
         {
-            if (match.Start < taken) continue;
+            if (match.Start < taken)
+                continue;
             users.AddRange(match.Users.Order(StringComparer.Ordinal).Take(UsersMax));
             taken = match.End;
         }
@@ -33,14 +34,22 @@ internal static partial class MentionParser
         Matches(text, names).SelectMany(match => match.Users);
 
     /// <summary>From left to right, and at each sign the longest first.</summary>
-    private static IEnumerable<(int Start, int End, IReadOnlyList<string> Users)> Matches(string text, MentionNames names)
+    private static IEnumerable<(int Start, int End, IReadOnlyList<string> Users)> Matches(
+        string text,
+        MentionNames names
+    )
     {
-        if (!HasSign(text)) yield break;
-        var prose = string.Join('\n', NoProse().Replace(text, "\n").Split('\n').Where(HasSign).Select(MentionNames.Fold));
+        if (!HasSign(text))
+            yield break;
+        var prose = string.Join(
+            '\n',
+            NoProse().Replace(text, "\n").Split('\n').Where(HasSign).Select(MentionNames.Fold)
+        );
         var sign = -1;
         for (var signs = 0; signs < SignsMax && (sign = prose.IndexOf('@', sign + 1)) >= 0; signs++)
         {
-            if (!WordLimits.IsStart(prose, sign)) continue;
+            if (!WordLimits.IsStart(prose, sign))
+                continue;
             for (var end = Math.Min(prose.Length, sign + 1 + names.Longest); end > sign + 1; end--)
             {
                 if (names.Find(prose.AsSpan()[(sign + 1)..end]) is { } users && WordLimits.IsEnd(prose, sign, end))
@@ -52,16 +61,20 @@ internal static partial class MentionParser
     /// <summary>What has no mentions, and what no name reaches across. The pages' room/markdown.js takes the same for code.</summary>
     [GeneratedRegex(
         """
-        # A fenced block of code, which may lack its end
-        ^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z)
-        # A span of code, within one paragraph
-        | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
-        # A URL with a scheme, or a host name with a path
-        | (?: (?<![a-zA-Z])(?>[a-zA-Z]+):// | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
-          (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()`]*\) )*
-        # The end of a line, and the zero-width space by which people avoid a mention
-        | [\r\n\u2028\u2029] | (?<=[@＠])\u200B
-        """,
-        RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture)]
+            # A fenced block of code, which may lack its end
+            ^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z)
+            # A span of code, within one paragraph
+            | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
+            # A URL with a scheme, or a host name with a path
+            | (?: (?<![a-zA-Z])(?>[a-zA-Z]+):// | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
+              (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()`]*\) )*
+            # The end of a line, and the zero-width space by which people avoid a mention
+            | [\r\n\u2028\u2029] | (?<=[@＠])\u200B
+            """,
+        RegexOptions.IgnorePatternWhitespace
+            | RegexOptions.Multiline
+            | RegexOptions.Singleline
+            | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex NoProse();
 }

@@ -37,8 +37,11 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
             var members = await MembersAsync([.. others]).ConfigureAwait(false);
             foreach (var (room, large) in rooms.Zip(kept))
             {
-                var candidates = large is null ? [.. members[room.Key]] : await CandidatesAsync(room, large).ConfigureAwait(false);
-                if (large is null && candidates.Count > SmallRoomMax) Keep(room.Key, candidates);
+                var candidates = large is null
+                    ? [.. members[room.Key]]
+                    : await CandidatesAsync(room, large).ConfigureAwait(false);
+                if (large is null && candidates.Count > SmallRoomMax)
+                    Keep(room.Key, candidates);
                 found.AddRange(Resolve(room, candidates));
             }
         }
@@ -54,15 +57,18 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         {
             var candidates = MentionParser.CandidatesIn(message.Said.Text, all).Distinct().Select(user => byUser[user]);
             var present = candidates.Where(member => member.Since <= message.WrittenAt).ToList();
-            if (present.Count == 0) continue;
+            if (present.Count == 0)
+                continue;
             foreach (var user in MentionParser.UsersIn(message.Said.Text, NamesOf(present)))
             {
-                if (user != message.Said.User) yield return new Mention(message, user);
+                if (user != message.Said.User)
+                    yield return new Mention(message, user);
             }
         }
     }
 
-    private static MentionNames NamesOf(List<Member> members) => new(members.Select(member => (member.User, member.Name)));
+    private static MentionNames NamesOf(List<Member> members) =>
+        new(members.Select(member => (member.User, member.Name)));
 
     private static Member MemberOf(DbDataReader row) =>
         new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetInt64(3), row.GetInt64(4));
@@ -77,7 +83,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
             {store.Sql.LookUp(_members, "m", "m.room = w.id")}
             WHERE m.since > 0
             """,
-            ("rooms", store.Sql.List(ids)));
+            ("rooms", store.Sql.List(ids))
+        );
         var members = ids.Count == 0 ? [] : await reader.ReadAsync(statement, MemberOf).ConfigureAwait(false);
         return members.ToLookup(member => member.Room);
     }
@@ -86,24 +93,38 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     {
         var joins = new StoreStatement(
             $"SELECT message FROM {_journal} WHERE persistence_id = @room AND sequence_number > @head AND manifest = '{RoomWire.Joined}'",
-            ("room", room.Key), ("head", large.Head));
-        var joined = await reader.ReadAsync(joins, row => RoomWire.ReadEvent(RoomWire.Joined, row.GetFieldValue<byte[]>(0)).Event.User)
+            ("room", room.Key),
+            ("head", large.Head)
+        );
+        var joined = await reader
+            .ReadAsync(joins, row => RoomWire.ReadEvent(RoomWire.Joined, row.GetFieldValue<byte[]>(0)).Event.User)
             .ConfigureAwait(false);
-        var users = room.SelectMany(message => MentionParser.CandidatesIn(message.Said.Text, large.Names)).Union(joined).ToList();
-        if (users.Count == 0) return [];
+        var users = room.SelectMany(message => MentionParser.CandidatesIn(message.Said.Text, large.Names))
+            .Union(joined)
+            .ToList();
+        if (users.Count == 0)
+            return [];
         var statement = new StoreStatement(
             $"""
             SELECT m.room, m.user_name, {_name}, m.since, @head
-            FROM {store.Sql.Rows("users", "id")} w {store.Sql.LookUp(_members, "m", "m.user_name = w.id AND m.room = @room")}
+            FROM {store.Sql.Rows("users", "id")} w {store.Sql.LookUp(
+                _members,
+                "m",
+                "m.user_name = w.id AND m.room = @room"
+            )}
             WHERE m.since > 0
             """,
-            ("room", room.Key), ("head", large.Head), ("users", store.Sql.List(users)));
+            ("room", room.Key),
+            ("head", large.Head),
+            ("users", store.Sql.List(users))
+        );
         return await reader.ReadAsync(statement, MemberOf).ConfigureAwait(false);
     }
 
     private LargeRoom? Kept(string id)
     {
-        lock (_large) return _large.GetValueOrDefault(id) is { } room && IsFresh(room) ? room : null;
+        lock (_large)
+            return _large.GetValueOrDefault(id) is { } room && IsFresh(room) ? room : null;
     }
 
     private void Keep(string id, List<Member> members)
@@ -112,7 +133,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         lock (_large)
         {
             DropOutdatedNames();
-            if (_large.Values.Sum(kept => kept.Members) < KeptMembersMax) _large[id] = room;
+            if (_large.Values.Sum(kept => kept.Members) < KeptMembersMax)
+                _large[id] = room;
         }
     }
 
@@ -123,7 +145,8 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         {
             foreach (var (id, room) in _large)
             {
-                if (!IsFresh(room)) _large.Remove(id);
+                if (!IsFresh(room))
+                    _large.Remove(id);
             }
         }
     }

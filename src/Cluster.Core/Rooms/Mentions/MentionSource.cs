@@ -26,20 +26,24 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// <summary>The condition that the row <c>j</c> has not expired, which takes <see cref="Oldest"/>.</summary>
     public const string IsKept = "NOT j.deleted AND j.created >= @oldest";
 
-    private const string IsInSpan = "persistence_id = w.id AND sequence_number > w.after_seq AND sequence_number <= w.last_seq";
+    private const string IsInSpan =
+        "persistence_id = w.id AND sequence_number > w.after_seq AND sequence_number <= w.last_seq";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
     public (string, object) Oldest => ("oldest", oldest());
 
     /// <summary>Null for another event, and for a damaged row, which must not hide the other mentions.</summary>
-    public static JournalMessage? MessageOf(DbDataReader row) => ItemOf(row) is { Event: SaidEvent } item
-        ? new JournalMessage(row.GetInt64(0), row.GetString(1), item)
-        : null;
+    public static JournalMessage? MessageOf(DbDataReader row) =>
+        ItemOf(row) is { Event: SaidEvent } item ? new JournalMessage(row.GetInt64(0), row.GetString(1), item) : null;
 
     /// <summary>Of a range of positions.</summary>
-    public Task<MentionChanges> ChangesAsync(long after, long last) => ChangesAsync(
-        $"{_journal} j WHERE j.ordering > @after AND j.ordering <= @last", [("after", after), ("last", last)], MentionParser.HasSign);
+    public Task<MentionChanges> ChangesAsync(long after, long last) =>
+        ChangesAsync(
+            $"{_journal} j WHERE j.ordering > @after AND j.ordering <= @last",
+            [("after", after), ("last", last)],
+            MentionParser.HasSign
+        );
 
     /// <summary>Of what some rooms have after a position.</summary>
     /// <param name="position">Rows up to it are passed over.</param>
@@ -55,19 +59,28 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                 ORDER BY sequence_number DESC LIMIT 1), w.after_seq)
             """;
         var rows = store.Sql.LookUp(
-            _journal, "j", $"j.persistence_id = w.id AND j.sequence_number > {start} AND j.sequence_number <= w.last_seq");
+            _journal,
+            "j",
+            $"j.persistence_id = w.id AND j.sequence_number > {start} AND j.sequence_number <= w.last_seq"
+        );
         return ChangesAsync($"{Spans} {rows} WHERE TRUE", [("position", position), SpansOf(spans)], matters);
     }
 
     /// <summary>Those spans that have an event after a position, in the same order. Each ends with its newest event.</summary>
     public async Task<List<EventSpan>> ReachingPastAsync(long position, List<EventSpan> spans)
     {
-        if (spans.Count == 0) return [];
+        if (spans.Count == 0)
+            return [];
         var newest = $"(SELECT sequence_number FROM {_journal} WHERE {IsInSpan} ORDER BY sequence_number DESC LIMIT 1)";
         var rows = store.Sql.LookUp(_journal, "j", $"j.persistence_id = w.id AND j.sequence_number = {newest}");
         var statement = new StoreStatement(
-            $"SELECT w.id, j.sequence_number FROM {Spans} {rows} WHERE j.ordering + 0 > @position", ("position", position), SpansOf(spans));
-        var ends = (await reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt64(1))).ConfigureAwait(false)).ToDictionary();
+            $"SELECT w.id, j.sequence_number FROM {Spans} {rows} WHERE j.ordering + 0 > @position",
+            ("position", position),
+            SpansOf(spans)
+        );
+        var ends = (
+            await reader.ReadAsync(statement, row => (row.GetString(0), row.GetInt64(1))).ConfigureAwait(false)
+        ).ToDictionary();
         return [.. spans.Where(span => ends.ContainsKey(span.Id)).Select(span => span with { Last = ends[span.Id] })];
     }
 
@@ -81,23 +94,32 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     /// <summary>Some events by room and sequence number, as far as they are messages and are kept.</summary>
     public async Task<List<JournalMessage>> FindAsync(IReadOnlyCollection<(string Id, long Seq)> messages)
     {
-        if (messages.Count == 0) return [];
+        if (messages.Count == 0)
+            return [];
         var rows = store.Sql.LookUp(_journal, "j", "j.persistence_id = w.id AND j.sequence_number = w.after_seq");
-        var statement = new StoreStatement($"SELECT {Columns} FROM {Wanted} {rows} WHERE {IsKept}", WantedOf(messages), Oldest);
+        var statement = new StoreStatement(
+            $"SELECT {Columns} FROM {Wanted} {rows} WHERE {IsKept}",
+            WantedOf(messages),
+            Oldest
+        );
         return [.. (await reader.ReadAsync(statement, MessageOf).ConfigureAwait(false)).OfType<JournalMessage>()];
     }
 
     /// <summary>The table <c>w(id, after_seq, last_seq)</c>, which takes <see cref="SpansOf"/>.</summary>
     private string Spans =>
         $"""
-        (SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq, CAST(value->>2 AS BIGINT) AS last_seq
-            FROM {store.Sql.JsonElements("spans")}) w
-        """;
+            (SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq, CAST(value->>2 AS BIGINT) AS last_seq
+                FROM {store.Sql.JsonElements("spans")}) w
+            """;
 
     private static (string, object) SpansOf(IEnumerable<EventSpan> spans) =>
         ("spans", MentionTables.Json(spans.Select(span => new JsonArray(span.Id, span.After, span.Last))));
 
-    private async Task<MentionChanges> ChangesAsync(string fromWhere, (string, object)[] values, Func<string, bool> matters)
+    private async Task<MentionChanges> ChangesAsync(
+        string fromWhere,
+        (string, object)[] values,
+        Func<string, bool> matters
+    )
     {
         // The test of the bytes only spares reading most messages; other fields than the text may have them too.
         var statement = new StoreStatement(
@@ -107,28 +129,37 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                 OR (j.manifest = '{RoomWire.Message}'
                     AND ({store.Sql.HasBytes("j.message", "sign")} OR {store.Sql.HasBytes("j.message", "wideSign")})))
             """,
-            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray())])
-        { IsLookup = true };
+            [.. values, Oldest, ("sign", "@"u8.ToArray()), ("wideSign", "＠"u8.ToArray())]
+        )
+        {
+            IsLookup = true,
+        };
         Dictionary<long, JournalMessage> messages = [];
         HashSet<(string, long)> edited = [];
-        await reader.RunAsync(statement, async rows =>
-        {
-            while (await rows.ReadAsync().ConfigureAwait(false))
+        await reader
+            .RunAsync(statement, async rows =>
             {
-                var id = rows.GetString(1);
-                var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
-                if (item?.Event is ChangedEvent change) edited.Add((id, change.Of));
-                else if (item?.Event is SaidEvent said && matters(said.Text)) messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
-            }
+                while (await rows.ReadAsync().ConfigureAwait(false))
+                {
+                    var id = rows.GetString(1);
+                    var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
+                    if (item?.Event is ChangedEvent change)
+                        edited.Add((id, change.Of));
+                    else if (item?.Event is SaidEvent said && matters(said.Text))
+                        messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
+                }
 
-            return true;
-        }).ConfigureAwait(false);
+                return true;
+            })
+            .ConfigureAwait(false);
 
         var changed = await FindAsync(edited).ConfigureAwait(false);
         foreach (var message in changed)
         {
-            if (matters(message.Said.Text)) messages[message.Position] = message;
-            else messages.Remove(message.Position);
+            if (matters(message.Said.Text))
+                messages[message.Position] = message;
+            else
+                messages.Remove(message.Position);
         }
 
         return new MentionChanges([.. messages.Values], changed.ConvertAll(message => message.Position));

@@ -18,23 +18,25 @@ internal sealed class MentionTables(StoreAddress store)
     public string State { get; } = store.Table("ac_mention_state");
 
     public IReadOnlyList<string> Statements =>
-    [
-        $"""
-        CREATE TABLE IF NOT EXISTS {Mentions}(
-            position BIGINT NOT NULL, user_name TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
-            written_at BIGINT NOT NULL, author TEXT NOT NULL, PRIMARY KEY(position, user_name))
-        """,
-        $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
-        $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
-        $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)",
-        $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
-    ];
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {Mentions}(
+                    position BIGINT NOT NULL, user_name TEXT NOT NULL, room TEXT NOT NULL, seq BIGINT NOT NULL,
+                    written_at BIGINT NOT NULL, author TEXT NOT NULL, PRIMARY KEY(position, user_name))
+                """,
+            $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
+            $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
+            $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)",
+            $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+        ];
 
     /// <summary>The condition that the mention <c>m</c> belongs to the user's present membership.</summary>
     public string IsOfMembership =>
         $"""
-        (SELECT since FROM {store.Table(RoomSchema.Members)} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at
-        """;
+            (SELECT since FROM {store.Table(
+                RoomSchema.Members
+            )} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at
+            """;
 
     /// <summary>Rows as one parameter for <see cref="SqlDialect.JsonElements"/>.</summary>
     public static string Json(IEnumerable<JsonArray> rows) => new JsonArray([.. rows]).ToJsonString();
@@ -46,7 +48,11 @@ internal sealed class MentionTables(StoreAddress store)
     /// <param name="changed">The positions of messages whose stored mentions are outdated.</param>
     /// <param name="found">The new mentions.</param>
     public IEnumerable<StoreStatement> Advance(
-        long token, (long Position, long Created) last, IReadOnlyCollection<long> changed, IReadOnlyCollection<Mention> found)
+        long token,
+        (long Position, long Created) last,
+        IReadOnlyCollection<long> changed,
+        IReadOnlyCollection<Mention> found
+    )
     {
         (string, object) next = ("next", Random.Shared.NextInt64());
         var hasWon = $"EXISTS (SELECT 1 FROM {State} WHERE token = @next)";
@@ -55,10 +61,18 @@ internal sealed class MentionTables(StoreAddress store)
             UPDATE {State} SET position = @last, token = @next
             WHERE token = @token AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @last AND created = @created)
             """,
-            ("token", token), next, ("last", last.Position), ("created", last.Created));
+            ("token", token),
+            next,
+            ("last", last.Position),
+            ("created", last.Created)
+        );
         if (changed.Count > 0)
-            yield return new($"DELETE FROM {Mentions} WHERE position IN ({string.Join(',', changed)}) AND {hasWon}", next);
-        if (found.Count == 0) yield break;
+            yield return new(
+                $"DELETE FROM {Mentions} WHERE position IN ({string.Join(',', changed)}) AND {hasWon}",
+                next
+            );
+        if (found.Count == 0)
+            yield break;
         yield return new(
             $"""
             INSERT INTO {Mentions}
@@ -67,26 +81,35 @@ internal sealed class MentionTables(StoreAddress store)
             WHERE {hasWon}
             ON CONFLICT DO NOTHING
             """,
-            ("rows", Json(found.Select(RowOf))), next);
+            ("rows", Json(found.Select(RowOf))),
+            next
+        );
     }
 
     /// <summary>The condition that the row <c>m</c> is of no more use: its message has expired, or its user has left.</summary>
     public string IsObsolete =>
         $"""
-        NOT (coalesce({IsOfMembership}, FALSE)
-            AND coalesce((SELECT NOT deleted FROM {_journal} WHERE ordering = m.position), FALSE))
-        """;
+            NOT (coalesce({IsOfMembership}, FALSE)
+                AND coalesce((SELECT NOT deleted FROM {_journal} WHERE ordering = m.position), FALSE))
+            """;
 
     /// <summary>Deletes the mentions of a user and by that user, and fences off a batch that still has some.</summary>
     public StoreStatement[] Forget(string user) =>
-    [
-        new($"UPDATE {State} SET token = @next", ("next", Random.Shared.NextInt64())),
-        new($"DELETE FROM {Mentions} WHERE user_name = @user OR author = @user", ("user", user)),
-    ];
+        [
+            new($"UPDATE {State} SET token = @next", ("next", Random.Shared.NextInt64())),
+            new($"DELETE FROM {Mentions} WHERE user_name = @user OR author = @user", ("user", user)),
+        ];
 
     private static JsonArray RowOf(Mention mention)
     {
         var message = mention.Message;
-        return new JsonArray(message.Position, mention.User, message.Id, message.Item.Seq, message.WrittenAt, message.Said.User);
+        return new JsonArray(
+            message.Position,
+            mention.User,
+            message.Id,
+            message.Item.Seq,
+            message.WrittenAt,
+            message.Said.User
+        );
     }
 }

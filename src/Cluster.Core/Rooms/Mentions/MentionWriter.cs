@@ -43,13 +43,21 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
                     (SELECT ordering FROM {table} WHERE ordering > t.position AND {isLasting} ORDER BY ordering LIMIT 1) AS first_row
                 FROM {_tables.State} t LIMIT 1) s
             {_store.Sql.LookUp(table, "j", $"j.ordering = ({last})")}
-            """);
-        var next = await _reader.ReadAsync(
-            statement,
-            row => (After: row.GetInt64(0), Token: row.GetInt64(1), Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)),
-                First: row.GetInt64(4), Newest: row.GetInt64(5)))
+            """
+        );
+        var next = await _reader
+            .ReadAsync(statement, row =>
+                (
+                    After: row.GetInt64(0),
+                    Token: row.GetInt64(1),
+                    Last: (Position: row.GetInt64(2), Created: row.GetInt64(3)),
+                    First: row.GetInt64(4),
+                    Newest: row.GetInt64(5)
+                )
+            )
             .ConfigureAwait(false);
-        if (next is not [var range]) return false;
+        if (next is not [var range])
+            return false;
 
         await JournalPositions.SettleAsync(_store, _reader, stop).ConfigureAwait(false);
         var source = new MentionSource(_store, _reader, journal.OldestTicks);
@@ -60,9 +68,11 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         // The size of the steps follows the density of mentions.
         var covered = range.Last.Position - range.First + 1;
         _positions = (int)Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
-        if (found.Count > MentionsPerCommit) return true;
+        if (found.Count > MentionsPerCommit)
+            return true;
 
-        await WriteAsync([.. _tables.Advance(range.Token, range.Last, changed, found)], found.Count, stop).ConfigureAwait(false);
+        await WriteAsync([.. _tables.Advance(range.Token, range.Last, changed, found)], found.Count, stop)
+            .ConfigureAwait(false);
         return isFull;
     }
 
@@ -70,18 +80,24 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task TidyAsync(CancellationToken stop)
     {
-        var slice = await _reader.ReadAsync(
-            new(
-                $"""
-                SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m
-                WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}
-                """,
-                ("after", _tidied)),
-            row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))).ConfigureAwait(false);
+        var slice = await _reader
+            .ReadAsync(
+                new(
+                    $"""
+                    SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m
+                    WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}
+                    """,
+                    ("after", _tidied)
+                ),
+                row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))
+            )
+            .ConfigureAwait(false);
         _tidied = slice.Count == RowsPerTidying ? slice[^1].Position - 1 : 0;
         var obsolete = slice.Where(row => row.IsObsolete).Select(row => row.Position).ToHashSet();
-        if (obsolete.Count == 0) return;
-        var delete = $"DELETE FROM {_tables.Mentions} AS m WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}";
+        if (obsolete.Count == 0)
+            return;
+        var delete =
+            $"DELETE FROM {_tables.Mentions} AS m WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}";
         await WriteAsync([new(delete)], obsolete.Count, stop).ConfigureAwait(false);
     }
 

@@ -7,7 +7,8 @@ using ActorCluster.Persistence;
 namespace ActorCluster.Rooms;
 
 /// <summary>Runs the <see cref="MentionWriter"/> on the oldest member that has chat rooms and can.</summary>
-internal sealed class MentionsFeature(NodeState node, RoomJournal journal, JournalStore store, RoomKindFeature chat) : NodeFeature
+internal sealed class MentionsFeature(NodeState node, RoomJournal journal, JournalStore store, RoomKindFeature chat)
+    : NodeFeature
 {
     private const string Resolves = "actorcluster:mentions";
     private static readonly TimeSpan s_lookEvery = TimeSpan.FromSeconds(1);
@@ -17,18 +18,22 @@ internal sealed class MentionsFeature(NodeState node, RoomJournal journal, Journ
 
     public override void Configure(NodeContext context)
     {
-        if (chat.Plan is not null) node.Capabilities.Add(Resolves);
+        if (chat.Plan is not null)
+            node.Capabilities.Add(Resolves);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (chat.Plan is null) return;
+        if (chat.Plan is null)
+            return;
         var writer = new MentionWriter(journal, work => store.EndingWith(context.System).WriteAsync(work));
-        context.Run(new("mentions", "Mentions are not stored", s_lookEvery, stop => StepAsync(writer, stop))
-        {
-            IsHere = () => node.IsSelf(TaskPlacement.OldestWith(node, Resolves)),
-            IsPaused = () => journal.IsAway(),
-        });
+        context.Run(
+            new("mentions", "Mentions are not stored", s_lookEvery, stop => StepAsync(writer, stop))
+            {
+                IsHere = () => node.IsSelf(TaskPlacement.OldestWith(node, Resolves)),
+                IsPaused = () => journal.IsAway(),
+            }
+        );
         context.WhileServing.Start(DropOutdatedNamesAsync, context.Log);
     }
 

@@ -14,7 +14,8 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
     /// <summary>The condition that the stored mention <c>m</c> is neither outdated nor among <see cref="Found"/>.</summary>
     /// <remarks>It takes <see cref="Position"/> as <c>@complete</c>.</remarks>
     public string IsCurrent =>
-        "m.position + 0 <= @complete" + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
+        "m.position + 0 <= @complete"
+        + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
 }
 
 /// <summary>Resolves for one read what the <see cref="MentionWriter"/> has not reached yet. Thread-safe.</summary>
@@ -24,7 +25,13 @@ internal sealed record MentionTail(long Position, List<JournalMessage> Found, Li
 /// many users at once do not overload the database.
 /// </remarks>
 internal sealed class UnresolvedMentions(
-    StoreAddress store, StoreReader reader, MentionSource source, MentionResolver resolver, DisplayNames names, TimeProvider time)
+    StoreAddress store,
+    StoreReader reader,
+    MentionSource source,
+    MentionResolver resolver,
+    DisplayNames names,
+    TimeProvider time
+)
 {
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _state = new MentionTables(store).State;
@@ -42,10 +49,21 @@ internal sealed class UnresolvedMentions(
     public async Task<MentionTail> OfAsync(string user, List<EventSpan> rooms)
     {
         var began = time.GetTimestamp();
-        var (position, backlog) = (await reader.ReadAsync(
-            new($"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}") { IsLookup = true },
-            row => (row.GetInt64(0), row.GetInt64(1))).ConfigureAwait(false))[0];
-        if (backlog <= 0) return new MentionTail(position, [], [], IsPartial: false);
+        var (position, backlog) = (
+            await reader
+                .ReadAsync(
+                    new(
+                        $"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}"
+                    )
+                    {
+                        IsLookup = true,
+                    },
+                    row => (row.GetInt64(0), row.GetInt64(1))
+                )
+                .ConfigureAwait(false)
+        )[0];
+        if (backlog <= 0)
+            return new MentionTail(position, [], [], IsPartial: false);
 
         var self = new MentionNames([(await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))]);
         var afterOf = rooms.ToDictionary(room => room.Id, room => room.After);
@@ -81,19 +99,25 @@ internal sealed class UnresolvedMentions(
         {
             var slice = rest.Zip(lengths, (span, length) => span with { After = span.Last - length }).ToList();
             await ReadAsync(slice).ConfigureAwait(false);
-            var older = rest.Select((span, index) => index < slice.Count ? span with { Last = slice[index].After } : span);
-            rest = await source.ReachingPastAsync(position, [.. older.Where(span => span.Length > 0)]).ConfigureAwait(false);
+            var older = rest.Select(
+                (span, index) => index < slice.Count ? span with { Last = slice[index].After } : span
+            );
+            rest = await source
+                .ReachingPastAsync(position, [.. older.Where(span => span.Length > 0)])
+                .ConfigureAwait(false);
         }
 
         async Task ReadAsync(List<EventSpan> spans)
         {
-            var changes = await source.ChangesAsync(position, spans, text => MentionParser.CandidatesIn(text, self).Any())
+            var changes = await source
+                .ChangesAsync(position, spans, text => MentionParser.CandidatesIn(text, self).Any())
                 .ConfigureAwait(false);
             changed.UnionWith(changes.Changed.Where(message => message <= position));
             var messages = changes.Messages.Where(message => message.Item.Seq > afterOf[message.Id]);
             foreach (var mention in await resolver.ResolveAsync(messages).ConfigureAwait(false))
             {
-                if (mention.User == user) found[mention.Message.Position] = mention.Message;
+                if (mention.User == user)
+                    found[mention.Message.Position] = mention.Message;
             }
         }
     }

@@ -43,25 +43,45 @@ internal sealed class UserMentions
     private string WithMessage => _store.Sql.LookUp(_journal, "j", "j.ordering = m.position");
 
     /// <summary>The condition that the stored mention <c>m</c> is shown to its user.</summary>
-    private string IsShown => $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {IsNotBlocked("m.user_name", "m.author")}";
+    private string IsShown =>
+        $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {IsNotBlocked("m.user_name", "m.author")}";
 
     /// <summary>The same rooms, each with the number of its unread messages that mention the user.</summary>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
     {
-        var unread = rooms.Where(room => room.Unread > 0 && RoomAccess.Of(room).IsMember)
-            .Select(room => new EventSpan(RoomJournal.IdOf(room.Room), Math.Max(room.Read, RoomAccess.Of(room).From - 1)))
+        var unread = rooms
+            .Where(room => room.Unread > 0 && RoomAccess.Of(room).IsMember)
+            .Select(room => new EventSpan(
+                RoomJournal.IdOf(room.Room),
+                Math.Max(room.Read, RoomAccess.Of(room).From - 1)
+            ))
             .ToList();
-        if (unread.Count == 0) return rooms;
+        if (unread.Count == 0)
+            return rooms;
 
         var tail = await TailAsync(user, unread).ConfigureAwait(false);
-        var mentions = _store.Sql.LookUp(Tables.Mentions, "m", "m.user_name = @user AND m.room = w.id AND m.seq > w.after_seq");
-        var stored = await _reader.ReadAsync(
-            new($"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
-                ("user", user), MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))), _source.Oldest,
-                ("complete", tail.Position))
-            { IsLookup = tail.Changed.Count == 0 },
-            row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))).ConfigureAwait(false);
-        var counts = stored.Concat(tail.Found.CountBy(message => message.Id))
+        var mentions = _store.Sql.LookUp(
+            Tables.Mentions,
+            "m",
+            "m.user_name = @user AND m.room = w.id AND m.seq > w.after_seq"
+        );
+        var stored = await _reader
+            .ReadAsync(
+                new(
+                    $"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
+                    ("user", user),
+                    MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))),
+                    _source.Oldest,
+                    ("complete", tail.Position)
+                )
+                {
+                    IsLookup = tail.Changed.Count == 0,
+                },
+                row => KeyValuePair.Create(row.GetString(0), (int)row.GetInt64(1))
+            )
+            .ConfigureAwait(false);
+        var counts = stored
+            .Concat(tail.Found.CountBy(message => message.Id))
             .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
 
         // A message may have come since the list was read.
@@ -73,25 +93,42 @@ internal sealed class UserMentions
     /// <param name="readable">By the id of each room's journal, the first sequence number that may be read.</param>
     /// <param name="before">The position below which the page lies.</param>
     /// <param name="limit">The size of the page.</param>
-    public async Task<MentionPage> ListAsync(string user, IReadOnlyDictionary<string, long> readable, long before, int limit)
+    public async Task<MentionPage> ListAsync(
+        string user,
+        IReadOnlyDictionary<string, long> readable,
+        long before,
+        int limit
+    )
     {
-        var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))]).ConfigureAwait(false);
+        var tail = await TailAsync(user, [.. readable.Select(room => new EventSpan(room.Key, room.Value - 1))])
+            .ConfigureAwait(false);
 
         // The concatenation keeps the database from reading whole rooms and sorting them.
-        var stored = await _reader.ReadAsync(
-            new(
-                $"""
-                SELECT {MentionSource.Columns} FROM {Tables.Mentions} m {WithMessage}
-                WHERE m.user_name = @user AND m.position < @before AND {_store.Sql.Among("(m.room || '')", "rooms")}
-                    AND {tail.IsCurrent} AND {IsShown}
-                ORDER BY m.position DESC LIMIT {limit + 1}
-                """,
-                ("user", user), ("before", before), ("rooms", _store.Sql.List(readable.Keys)), _source.Oldest, ("complete", tail.Position)),
-            row => (Position: row.GetInt64(0), Message: MentionSource.MessageOf(row))).ConfigureAwait(false);
+        var stored = await _reader
+            .ReadAsync(
+                new(
+                    $"""
+                    SELECT {MentionSource.Columns} FROM {Tables.Mentions} m {WithMessage}
+                    WHERE m.user_name = @user AND m.position < @before AND {_store.Sql.Among("(m.room || '')", "rooms")}
+                        AND {tail.IsCurrent} AND {IsShown}
+                    ORDER BY m.position DESC LIMIT {limit + 1}
+                    """,
+                    ("user", user),
+                    ("before", before),
+                    ("rooms", _store.Sql.List(readable.Keys)),
+                    _source.Oldest,
+                    ("complete", tail.Position)
+                ),
+                row => (Position: row.GetInt64(0), Message: MentionSource.MessageOf(row))
+            )
+            .ConfigureAwait(false);
 
         // Older stored mentions were not read, so the page must end above them.
         var floor = stored.Count > limit ? stored[^1].Position : 0;
-        var found = stored.Select(row => row.Message).OfType<JournalMessage>().Concat(tail.Found)
+        var found = stored
+            .Select(row => row.Message)
+            .OfType<JournalMessage>()
+            .Concat(tail.Found)
             .Where(message => message.Position >= floor && message.Position < before)
             .Where(message => !message.Said.IsDeleted && message.Item.Seq >= readable[message.Id])
             .OrderByDescending(message => message.Position)
@@ -105,19 +142,26 @@ internal sealed class UserMentions
     public async Task<List<string>> UnreadByAsync(string room, long seq)
     {
         var found = await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false);
-        if (found is not [{ Said.IsDeleted: false } message]) return [];
+        if (found is not [{ Said.IsDeleted: false } message])
+            return [];
 
         // One row at least, whose first column says whether the table has the message as it reads now.
-        var stored = await _reader.ReadAsync(
-            new(
-                $"""
-                SELECT s.position >= j.ordering, m.user_name
-                FROM {Tables.State} s
-                JOIN {_journal} j ON j.persistence_id = @room AND j.sequence_number = @writtenAt
-                LEFT JOIN {Tables.Mentions} m ON m.position = @position
-                """,
-                ("room", message.Id), ("writtenAt", message.WrittenAt), ("position", message.Position)),
-            row => (IsResolved: row.GetBoolean(0), User: row.IsDBNull(1) ? null : row.GetString(1))).ConfigureAwait(false);
+        var stored = await _reader
+            .ReadAsync(
+                new(
+                    $"""
+                    SELECT s.position >= j.ordering, m.user_name
+                    FROM {Tables.State} s
+                    JOIN {_journal} j ON j.persistence_id = @room AND j.sequence_number = @writtenAt
+                    LEFT JOIN {Tables.Mentions} m ON m.position = @position
+                    """,
+                    ("room", message.Id),
+                    ("writtenAt", message.WrittenAt),
+                    ("position", message.Position)
+                ),
+                row => (IsResolved: row.GetBoolean(0), User: row.IsDBNull(1) ? null : row.GetString(1))
+            )
+            .ConfigureAwait(false);
         var users = stored is [{ IsResolved: true }, ..]
             ? stored.Select(row => row.User).OfType<string>()
             : (await Resolver.ResolveAsync([message]).ConfigureAwait(false)).Select(mention => mention.User);
@@ -126,17 +170,32 @@ internal sealed class UserMentions
 
     /// <summary>Those of some users who are members, have not read a message, and have not blocked the user who is named.</summary>
     public async Task<List<string>> UnreadByAsync(
-        string room, long seq, IReadOnlyCollection<string> users, string notBlocking = "") => users.Count == 0
-        ? []
-        : await _reader.ReadAsync(
-            new(
-                $"""
-                SELECT m.user_name FROM {_store.Table(RoomSchema.Members)} m
-                WHERE m.room = @room AND {_store.Sql.Among("m.user_name", "users")} AND m.since > 0 AND m.read_to < @seq
-                    AND {IsNotBlocked("m.user_name", "@author")}
-                """,
-                ("room", RoomJournal.IdOf(room)), ("users", _store.Sql.List(users)), ("seq", seq), ("author", notBlocking)),
-            row => row.GetString(0)).ConfigureAwait(false);
+        string room,
+        long seq,
+        IReadOnlyCollection<string> users,
+        string notBlocking = ""
+    ) =>
+        users.Count == 0
+            ? []
+            : await _reader
+                .ReadAsync(
+                    new(
+                        $"""
+                        SELECT m.user_name FROM {_store.Table(RoomSchema.Members)} m
+                        WHERE m.room = @room AND {_store.Sql.Among(
+                            "m.user_name",
+                            "users"
+                        )} AND m.since > 0 AND m.read_to < @seq
+                            AND {IsNotBlocked("m.user_name", "@author")}
+                        """,
+                        ("room", RoomJournal.IdOf(room)),
+                        ("users", _store.Sql.List(users)),
+                        ("seq", seq),
+                        ("author", notBlocking)
+                    ),
+                    row => row.GetString(0)
+                )
+                .ConfigureAwait(false);
 
     private string IsNotBlocked(string user, string author) =>
         $"NOT EXISTS (SELECT 1 FROM {_blocks} b WHERE b.user_name = {user} AND b.blocked = {author})";
@@ -145,11 +204,18 @@ internal sealed class UserMentions
     private async Task<MentionTail> TailAsync(string user, List<EventSpan> rooms)
     {
         var tail = await Unresolved.OfAsync(user, rooms).ConfigureAwait(false);
-        if (tail.Found.Count == 0) return tail;
-        var authors = await _reader.ReadAsync(
-            new($"SELECT a.author FROM {_store.Sql.Rows("authors", "author")} a WHERE {IsNotBlocked("@user", "a.author")}",
-                ("user", user), ("authors", _store.Sql.List(tail.Found.Select(message => message.Said.User).Distinct()))),
-            row => row.GetString(0)).ConfigureAwait(false);
+        if (tail.Found.Count == 0)
+            return tail;
+        var authors = await _reader
+            .ReadAsync(
+                new(
+                    $"SELECT a.author FROM {_store.Sql.Rows("authors", "author")} a WHERE {IsNotBlocked("@user", "a.author")}",
+                    ("user", user),
+                    ("authors", _store.Sql.List(tail.Found.Select(message => message.Said.User).Distinct()))
+                ),
+                row => row.GetString(0)
+            )
+            .ConfigureAwait(false);
         var heard = authors.ToHashSet(StringComparer.Ordinal);
         return tail with { Found = tail.Found.FindAll(message => heard.Contains(message.Said.User)) };
     }

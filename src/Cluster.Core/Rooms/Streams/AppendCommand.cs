@@ -41,21 +41,32 @@ internal sealed class StreamCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<AppendCommand>(
-            13, "Append",
-            append => new()
-            {
-                Of = append.Of,
-                Version = append.Piece.Version,
-                Keep = append.Piece.Keep,
-                Text = append.Piece.Text,
-                Stored = append.IsStored,
-            },
+            13,
+            "Append",
+            append =>
+                new()
+                {
+                    Of = append.Of,
+                    Version = append.Piece.Version,
+                    Keep = append.Piece.Keep,
+                    Text = append.Piece.Text,
+                    Stored = append.IsStored,
+                },
             wire => new(wire.User, wire.Of, new Piece(wire.Version, wire.Keep, wire.Text)) { IsStored = wire.Stored },
-            Capability);
+            Capability
+        );
         codecs.Command<EndStreamCommand>(
-            14, "EndStream",
-            end => new() { Of = end.Of, Stream = (int)end.How, Version = end.Version },
+            14,
+            "EndStream",
+            end =>
+                new()
+                {
+                    Of = end.Of,
+                    Stream = (int)end.How,
+                    Version = end.Version,
+                },
             wire => new(wire.User, wire.Of, (StreamState)wire.Stream) { Version = wire.Version },
-            Capability);
+            Capability
+        );
     }
 }

@@ -40,7 +40,8 @@ internal readonly record struct Piece(long Version, int Keep, string Text)
     public static Piece Between(string before, string after, long version)
     {
         var keep = before.AsSpan().CommonPrefixLength(after);
-        if (keep > 0 && char.IsHighSurrogate(after[keep - 1])) keep--;
+        if (keep > 0 && char.IsHighSurrogate(after[keep - 1]))
+            keep--;
         return new(version, keep, after[keep..]);
     }
 }

@@ -15,7 +15,8 @@ internal sealed class GrowthCursor
     public Growth? Advance(long of, string text)
     {
         var before = _shown.GetValueOrDefault(of);
-        if (text == (before ?? "")) return null;
+        if (text == (before ?? ""))
+            return null;
         _shown[of] = text;
         return before is not null && text.StartsWith(before, StringComparison.Ordinal)
             ? new Growth(of, text[before.Length..], Replaces: false)
@@ -24,10 +25,12 @@ internal sealed class GrowthCursor
 
     public void KeepOnly(IReadOnlyDictionary<long, RelayedDraft> open)
     {
-        if (_shown.Count <= open.Count) return;
+        if (_shown.Count <= open.Count)
+            return;
         foreach (var of in _shown.Keys)
         {
-            if (!open.ContainsKey(of)) _shown.Remove(of);
+            if (!open.ContainsKey(of))
+                _shown.Remove(of);
         }
     }
 }

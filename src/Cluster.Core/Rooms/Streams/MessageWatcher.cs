@@ -20,20 +20,25 @@ internal sealed class MessageWatcher(RoomRelays relays, string room, long seq) :
             RoomEntry? shown = null;
             for (var readAt = -1L; ; await _changes.Reader.ReadAsync(cancel).ConfigureAwait(false))
             {
-                if (relay.IsOutdated) relay = Renewed(relay);
+                if (relay.IsOutdated)
+                    relay = Renewed(relay);
                 var newest = relay.Newest;
                 var draft = relay.Drafts.GetValueOrDefault(seq)?.Draft;
                 var now = shown;
                 if (now is null || (draft is null && newest != readAt))
                 {
-                    if (await ReadAsync(cancel).ConfigureAwait(false) is not { } stored) yield break;
+                    if (await ReadAsync(cancel).ConfigureAwait(false) is not { } stored)
+                        yield break;
                     now = stored.Stream == StreamState.Open ? shown ?? stored : stored;
                     readAt = draft is null ? newest : -1;
                 }
 
-                if (now.Stream == StreamState.Open && draft is not null) now = now with { Text = draft.Text };
-                if (now != shown) yield return shown = now;
-                if (now.Stream != StreamState.Open) yield break;
+                if (now.Stream == StreamState.Open && draft is not null)
+                    now = now with { Text = draft.Text };
+                if (now != shown)
+                    yield return shown = now;
+                if (now.Stream != StreamState.Open)
+                    yield break;
             }
         }
         finally

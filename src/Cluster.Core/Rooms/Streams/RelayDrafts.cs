@@ -21,12 +21,14 @@ internal sealed class RelayDrafts
     public bool TryTake(DraftChanged change)
     {
         var known = _all.GetValueOrDefault(change.Of)?.Draft ?? Draft.Empty;
-        if (change.Piece.Version <= known.Version) return true;
+        if (change.Piece.Version <= known.Version)
+            return true;
 
         // A former owner's signal may come after the end of its message.
         var isLate = change.Head < _lastEnd && !_all.ContainsKey(change.Of);
         var needsBeginning = known.Version == 0 && change.Piece.Keep != 0;
-        if (change.IsReminder || isLate || needsBeginning || known.With(change.Piece) is not { } draft) return !(_wanted ??= []).Add(change.Of);
+        if (change.IsReminder || isLate || needsBeginning || known.With(change.Piece) is not { } draft)
+            return !(_wanted ??= []).Add(change.Of);
         _all = _all.SetItem(change.Of, new RelayedDraft(draft, change.Head));
         return true;
     }
@@ -43,7 +45,8 @@ internal sealed class RelayDrafts
 
     public void Take(RoomItem item)
     {
-        if (item.Event is not ChangedEvent { EndsStream: true } end) return;
+        if (item.Event is not ChangedEvent { EndsStream: true } end)
+            return;
         _all = _all.Remove(end.Of);
         _lastEnd = item.Seq;
     }

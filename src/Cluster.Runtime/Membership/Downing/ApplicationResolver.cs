@@ -19,7 +19,8 @@ internal sealed class ApplicationResolver(ISplitBrainResolver own) : ISplitBrain
         try
         {
             var wait = own.Wait(side);
-            if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax)) return wait;
+            if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax))
+                return wait;
             Fault ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
         }
         catch (Exception cause)

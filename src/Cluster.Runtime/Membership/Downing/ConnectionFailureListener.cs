@@ -25,7 +25,14 @@ internal sealed class ConnectionFailureListener : ReceiveActor
 
     protected override void PreStart()
     {
-        foreach (var kind in new[] { typeof(DisassociatedEvent), typeof(AssociationErrorEvent), typeof(ThisActorSystemQuarantinedEvent) })
+        foreach (
+            var kind in new[]
+            {
+                typeof(DisassociatedEvent),
+                typeof(AssociationErrorEvent),
+                typeof(ThisActorSystemQuarantinedEvent),
+            }
+        )
             Context.System.EventStream.Subscribe(Self, kind);
         Cluster.Get(Context.System).Subscribe(Self, typeof(ClusterEvent.UnreachableMember));
     }

@@ -14,8 +14,14 @@ namespace ActorCluster.Downing;
 /// <param name="Seconds">The time from the partition to the decision.</param>
 /// <param name="IsRace">Whether several groups act at the same moment, so that any of them may survive.</param>
 public sealed record CutOutcome(
-    ImmutableArray<string> Groups, ImmutableArray<string> Store, ImmutableArray<string> Witness,
-    ImmutableArray<string> Lives, ImmutableArray<string> Stops, double Seconds, bool IsRace)
+    ImmutableArray<string> Groups,
+    ImmutableArray<string> Store,
+    ImmutableArray<string> Witness,
+    ImmutableArray<string> Lives,
+    ImmutableArray<string> Stops,
+    double Seconds,
+    bool IsRace
+)
 {
     /// <summary>Whether no node survives, although some reach the database.</summary>
     public bool StopsEverybody => Lives.IsEmpty && !Store.IsEmpty;

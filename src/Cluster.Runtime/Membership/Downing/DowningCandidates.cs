@@ -27,37 +27,57 @@ internal static class DowningCandidates
     /// <param name="rules">Which side of a network partition acts first.</param>
     /// <returns>Each incarnation at most once, with its reasons, the most certain first.</returns>
     public static ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Of(
-        MembershipSnapshot snapshot, Incarnation self, PeerMonitor monitor, NodeTimes times,
-        Func<Incarnation, bool> isSuspect, DowningRules rules)
+        MembershipSnapshot snapshot,
+        Incarnation self,
+        PeerMonitor monitor,
+        NodeTimes times,
+        Func<Incarnation, bool> isSuspect,
+        DowningRules rules
+    )
     {
         var isMember = self.State == IncarnationState.Up;
-        var isPartitioned = PartitionedFor(snapshot, self, monitor) is { } partitionedFor
+        var isPartitioned =
+            PartitionedFor(snapshot, self, monitor) is { } partitionedFor
             && partitionedFor >= times.StableAfter
             && partitionedFor >= times.StableAfter + Wait(snapshot, self, monitor, rules, partitionedFor);
-        var suspectedAfter = !isMember ? times.SuspectCheckAfter
+        var suspectedAfter =
+            !isMember ? times.SuspectCheckAfter
             : snapshot.Members.Take(FirstToCheck).Any(row => row.Id == self.Id) ? TimeSpan.Zero
             : times.UnreachableAfter;
         var candidates = ImmutableArray.CreateBuilder<(Incarnation, ImmutableArray<DownReason>)>();
         foreach (var incarnation in snapshot.Incarnations)
         {
-            if (incarnation.State == IncarnationState.Down || incarnation.Id == self.Id) continue;
+            if (incarnation.State == IncarnationState.Down || incarnation.Id == self.Id)
+                continue;
             var reasons = ImmutableArray.CreateBuilder<DownReason>();
             // A node that a member can reach has not crashed, whatever has happened to its database session.
             var isUnreachable = isMember && monitor.UnreachableFor(incarnation) is not null;
-            var mayHaveCrashed = isMember && incarnation.State == IncarnationState.Up
-                ? isUnreachable
-                : monitor.SilentFor(incarnation) >= times.CrashCheckAfter;
+            var mayHaveCrashed =
+                isMember && incarnation.State == IncarnationState.Up
+                    ? isUnreachable
+                    : monitor.SilentFor(incarnation) >= times.CrashCheckAfter;
             // A starting node may be partitioned from a running member whose database session breaks once.
             // An incarnation that had this node's address needs no wait.
-            if (mayHaveCrashed || incarnation.Address == self.Address
-                || (isSuspect(incarnation) && monitor.SilentFor(incarnation) >= suspectedAfter))
+            if (
+                mayHaveCrashed
+                || incarnation.Address == self.Address
+                || (isSuspect(incarnation) && monitor.SilentFor(incarnation) >= suspectedAfter)
+            )
                 reasons.Add(DownReason.Crashed);
-            if (monitor.SilentFor(incarnation) >= times.SilentAfter
-                || (incarnation.State == IncarnationState.Bootstrapping && monitor.InStateFor(incarnation) >= times.BootstrapMax))
+            if (
+                monitor.SilentFor(incarnation) >= times.SilentAfter
+                || (
+                    incarnation.State == IncarnationState.Bootstrapping
+                    && monitor.InStateFor(incarnation) >= times.BootstrapMax
+                )
+            )
                 reasons.Add(DownReason.Silent);
-            if (isUnreachable && monitor.SilentFor(incarnation) >= times.UnresponsiveAfter) reasons.Add(DownReason.Unresponsive);
-            if (isUnreachable && isPartitioned) reasons.Add(DownReason.Partitioned);
-            if (reasons.Count > 0) candidates.Add((incarnation, reasons.ToImmutable()));
+            if (isUnreachable && monitor.SilentFor(incarnation) >= times.UnresponsiveAfter)
+                reasons.Add(DownReason.Unresponsive);
+            if (isUnreachable && isPartitioned)
+                reasons.Add(DownReason.Partitioned);
+            if (reasons.Count > 0)
+                candidates.Add((incarnation, reasons.ToImmutable()));
         }
         return candidates.ToImmutable();
     }
@@ -66,9 +86,16 @@ internal static class DowningCandidates
     /// Whether this side of a network partition may never act. It waits as long as the last side that may act, because
     /// the partition may heal, and witnesses may be slow.
     /// </summary>
-    public static bool MustStop(MembershipSnapshot snapshot, Incarnation self, PeerMonitor monitor, NodeTimes times, DowningRules rules) =>
-        PartitionedFor(snapshot, self, monitor) is { } partitionedFor && partitionedFor >= times.StableAfter + Side.Last
-            && Wait(snapshot, self, monitor, rules, partitionedFor) is null;
+    public static bool MustStop(
+        MembershipSnapshot snapshot,
+        Incarnation self,
+        PeerMonitor monitor,
+        NodeTimes times,
+        DowningRules rules
+    ) =>
+        PartitionedFor(snapshot, self, monitor) is { } partitionedFor
+        && partitionedFor >= times.StableAfter + Side.Last
+        && Wait(snapshot, self, monitor, rules, partitionedFor) is null;
 
     /// <summary>
     /// The duration of the network partition; null if there is none, or it is healing. A side is downed as a whole, so
@@ -80,6 +107,15 @@ internal static class DowningCandidates
             : null;
 
     private static TimeSpan? Wait(
-        MembershipSnapshot snapshot, Incarnation self, PeerMonitor monitor, DowningRules rules, TimeSpan partitionedFor) =>
-        rules.Wait([.. snapshot.Members], row => row.Id == self.Id || monitor.UnreachableFor(row) is null, partitionedFor);
+        MembershipSnapshot snapshot,
+        Incarnation self,
+        PeerMonitor monitor,
+        DowningRules rules,
+        TimeSpan partitionedFor
+    ) =>
+        rules.Wait(
+            [.. snapshot.Members],
+            row => row.Id == self.Id || monitor.UnreachableFor(row) is null,
+            partitionedFor
+        );
 }

@@ -27,23 +27,32 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
     /// Records a snapshot that was just read, and returns the incarnations that this node may try to down.
     /// </summary>
     public ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> Decide(
-        MembershipSnapshot snapshot, Func<Incarnation, bool> isReachable, Func<Incarnation, bool> isSuspect, TimeSpan now)
+        MembershipSnapshot snapshot,
+        Func<Incarnation, bool> isReachable,
+        Func<Incarnation, bool> isSuspect,
+        TimeSpan now
+    )
     {
         Monitor.Observe(snapshot, isReachable, now);
         var own = snapshot.Find(self)!;
         var candidates = DowningCandidates.Of(snapshot, own, Monitor, times, isSuspect, rules);
-        if (DowningCandidates.MustStop(snapshot, own, Monitor, times, rules)) _stopsAt ??= now + StopsAfter;
-        if (now >= _stopsAt) StopReason = $"its side of a network partition must stop, according to {rules.Resolver.Name}";
+        if (DowningCandidates.MustStop(snapshot, own, Monitor, times, rules))
+            _stopsAt ??= now + StopsAfter;
+        if (now >= _stopsAt)
+            StopReason = $"its side of a network partition must stop, according to {rules.Resolver.Name}";
         return _stopsAt is null ? candidates : [];
     }
 
     /// <summary>The observations on which the last decision about an incarnation was based, for the event log.</summary>
     public string Inputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
     {
-        if (reason == DownReason.Crashed) return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";
+        if (reason == DownReason.Crashed)
+            return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";
         var sides = snapshot.Members.ToLookup(row => Monitor.UnreachableFor(row) is null, row => row.Name);
         var unreachableFor = Monitor.UnreachableFor(incarnation) ?? TimeSpan.Zero;
-        return FormattableString.Invariant($"{rules.Resolver.Name}; {incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, no database heartbeat for {Monitor.SilentFor(incarnation).TotalSeconds:0.0} s; ")
+        return FormattableString.Invariant(
+                $"{rules.Resolver.Name}; {incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, no database heartbeat for {Monitor.SilentFor(incarnation).TotalSeconds:0.0} s; "
+            )
             + $"witnesses seen: {rules.WitnessesSeen(unreachableFor)}; not heard: {string.Join(", ", sides[false].DefaultIfEmpty("nobody"))}; heard: {string.Join(", ", sides[true])}";
     }
 }

@@ -11,12 +11,19 @@ internal static class DowningOptionsValidator
     /// <param name="options">The options to check.</param>
     /// <param name="hosts">The names of all nodes; empty if they are not configured.</param>
     public static ImmutableArray<string> Faults(DowningOptions options, ImmutableArray<string> hosts) =>
-        [.. Strategy(options, hosts).Concat(Witnesses(options)).Concat(Times(options)).Select(fault => $"Cluster:Downing:{fault}")];
+        [
+            .. Strategy(options, hosts)
+                .Concat(Witnesses(options))
+                .Concat(Times(options))
+                .Select(fault => $"Cluster:Downing:{fault}"),
+        ];
 
     private static IEnumerable<string> Strategy(DowningOptions options, ImmutableArray<string> hosts)
     {
         var (resolver, most) = (DowningRules.Named(options), hosts.IsEmpty ? 1_000 : hosts.Length);
-        var range = hosts.IsEmpty ? "1 to the number of nodes" : $"1 to {most}, since the nodes are {string.Join(", ", hosts)}";
+        var range = hosts.IsEmpty
+            ? "1 to the number of nodes"
+            : $"1 to {most}, since the nodes are {string.Join(", ", hosts)}";
         if (resolver is null)
             yield return $"Strategy is '{options.Strategy}'; give one of {string.Join(", ", DowningRules.Resolvers(options).Select(r => r.Name))}. One of your own is a service of the program.";
         if (options.Minority.ToLowerInvariant() is not ("late" or "stop"))
@@ -25,7 +32,8 @@ internal static class DowningOptionsValidator
             yield return $"Role is '{options.Role}'; give one role, or nothing.";
         if (resolver is StaticQuorum && (options.QuorumSize < 1 || options.QuorumSize > most))
             yield return $"QuorumSize is {options.QuorumSize}; give {range}; more than half as a rule.";
-        if (resolver is not KeepReferee) yield break;
+        if (resolver is not KeepReferee)
+            yield break;
         if (options.Referee.Length == 0 == options.WitnessList.IsEmpty)
             yield return $"Referee is '{options.Referee}' with {options.WitnessList.Length} witnesses; give the name of a node, or Cluster:Downing:Witnesses, and not both.";
         else if (options.Referee.Length > 0 && !hosts.IsEmpty && !hosts.Contains(options.Referee))
@@ -40,7 +48,8 @@ internal static class DowningOptionsValidator
     {
         var all = options.WitnessList;
         foreach (var witness in all)
-            if (WitnessAddress.Fault(witness) is { } fault) yield return $"Witnesses has '{WitnessAddress.Shown(witness)}'; {fault}.";
+            if (WitnessAddress.Fault(witness) is { } fault)
+                yield return $"Witnesses has '{WitnessAddress.Shown(witness)}'; {fault}.";
         if (all.Distinct(StringComparer.OrdinalIgnoreCase).Count() < all.Length)
             yield return $"Witnesses is '{string.Join(", ", all.Select(WitnessAddress.Shown))}'; give each once.";
         if (options.WitnessQuorum < 1 || options.WitnessQuorum > Math.Max(1, all.Length))
@@ -59,7 +68,11 @@ internal static class DowningOptionsValidator
             yield return $"Heartbeat is {options.Heartbeat}; give 00:00:00.1 to half of Cluster:Downing:HeartbeatPause ({pause}).";
         if (options.StableAfter < pause || options.StableAfter > TimeMax)
             yield return $"StableAfter is {options.StableAfter}; give at least Cluster:Downing:HeartbeatPause ({pause}), and at most {TimeMax}.";
-        if (options.SilentAfter < 2 * pause || options.SilentAfter < TimeSpan.FromSeconds(4) || options.SilentAfter > TimeMax)
+        if (
+            options.SilentAfter < 2 * pause
+            || options.SilentAfter < TimeSpan.FromSeconds(4)
+            || options.SilentAfter > TimeMax
+        )
             yield return $"SilentAfter is {options.SilentAfter}; give at least 00:00:04 and twice Cluster:Downing:HeartbeatPause ({pause}), and at most {TimeMax}.";
     }
 }

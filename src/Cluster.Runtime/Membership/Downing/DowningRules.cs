@@ -25,18 +25,19 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
 
     /// <summary>All built-in resolvers, configured by the options.</summary>
     public static ImmutableArray<ISplitBrainResolver> Resolvers(DowningOptions options) =>
-    [
-        new KeepMajority(options.Minority.Equals("stop", StringComparison.OrdinalIgnoreCase)),
-        new StaticQuorum(options.QuorumSize),
-        new KeepOldest(options.DownIfAlone, options.Strict),
-        new KeepReferee(options.Referee, options.RefereeVoters, options.WitnessQuorum, options.Strict),
-        new LeaseMajority(),
-        new DownAll(),
-    ];
+        [
+            new KeepMajority(options.Minority.Equals("stop", StringComparison.OrdinalIgnoreCase)),
+            new StaticQuorum(options.QuorumSize),
+            new KeepOldest(options.DownIfAlone, options.Strict),
+            new KeepReferee(options.Referee, options.RefereeVoters, options.WitnessQuorum, options.Strict),
+            new LeaseMajority(),
+            new DownAll(),
+        ];
 
     /// <summary>The resolver that the options name, ignoring case and punctuation; null if there is none.</summary>
     public static ISplitBrainResolver? Named(DowningOptions options) =>
-        Resolvers(options).FirstOrDefault(r => Letters(r.Name).Equals(Letters(options.Strategy), StringComparison.OrdinalIgnoreCase));
+        Resolvers(options)
+            .FirstOrDefault(r => Letters(r.Name).Equals(Letters(options.Strategy), StringComparison.OrdinalIgnoreCase));
 
     /// <param name="options">Validated options.</param>
     /// <param name="own">The application's resolver, which takes precedence over the options.</param>
@@ -48,26 +49,43 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     {
         (string Key, object Value)[] values =
         [
-            ("Strategy", Resolver.Name), ("Minority", options.Minority.ToLowerInvariant()), ("Role", Role),
-            ("QuorumSize", options.QuorumSize), ("Strict", options.Strict),
-            ("DownIfAlone", options.DownIfAlone), ("Referee", options.Referee),
-            ("RefereeVoters", options.RefereeVoters), ("WitnessQuorum", options.WitnessQuorum),
+            ("Strategy", Resolver.Name),
+            ("Minority", options.Minority.ToLowerInvariant()),
+            ("Role", Role),
+            ("QuorumSize", options.QuorumSize),
+            ("Strict", options.Strict),
+            ("DownIfAlone", options.DownIfAlone),
+            ("Referee", options.Referee),
+            ("RefereeVoters", options.RefereeVoters),
+            ("WitnessQuorum", options.WitnessQuorum),
         ];
-        return new(values.ToImmutableSortedDictionary(
-            v => $"Cluster:Downing:{v.Key}",
-            v => Convert.ToString(v.Value, CultureInfo.InvariantCulture)!.Replace(';', ',')));
+        return new(
+            values.ToImmutableSortedDictionary(
+                v => $"Cluster:Downing:{v.Key}",
+                v => Convert.ToString(v.Value, CultureInfo.InvariantCulture)!.Replace(';', ',')
+            )
+        );
     }
 
     /// <inheritdoc cref="ISplitBrainResolver.Wait" />
-    public TimeSpan? Wait(IReadOnlyList<Incarnation> members, Func<Incarnation, bool> isReachable, TimeSpan partitionedFor)
+    public TimeSpan? Wait(
+        IReadOnlyList<Incarnation> members,
+        Func<Incarnation, bool> isReachable,
+        TimeSpan partitionedFor
+    )
     {
         // The unreachable node is not a member yet, so it cannot compete.
-        if (members.All(isReachable)) return Side.First;
+        if (members.All(isReachable))
+            return Side.First;
         var allVote = !members.Any(m => m.Has(Role));
-        var wait = Resolver.Wait(new Side(
-            [.. members.Select(m => new SideMember(m.Name, isReachable(m), allVote || m.Has(Role), m.Zone))],
-            WitnessesSeen(partitionedFor)));
-        if (IsSpared is null || members.Count < 3) return wait;
+        var wait = Resolver.Wait(
+            new Side(
+                [.. members.Select(m => new SideMember(m.Name, isReachable(m), allVote || m.Has(Role), m.Zone))],
+                WitnessesSeen(partitionedFor)
+            )
+        );
+        if (IsSpared is null || members.Count < 3)
+            return wait;
         // All later sides are delayed too. Otherwise a node with several failed links would act before those that spare
         // it.
         return wait == Side.First && !members.Any(m => !isReachable(m) && IsSpared(m)) ? wait : wait + SparedFor;

@@ -7,12 +7,13 @@ internal sealed class KeepMajority(bool minorityStops = false) : ISplitBrainReso
 {
     public string Name => "keep-majority";
 
-    public TimeSpan? Wait(Side side) => (2 * side.VotersHeard - side.Voters) switch
-    {
-        > 0 => side.AsWinner,
-        0 when side.HearsOldest => TimeSpan.FromSeconds(1),
-        _ when minorityStops => null,
-        0 => TimeSpan.FromSeconds(2),
-        _ => Side.Last,
-    };
+    public TimeSpan? Wait(Side side) =>
+        (2 * side.VotersHeard - side.Voters) switch
+        {
+            > 0 => side.AsWinner,
+            0 when side.HearsOldest => TimeSpan.FromSeconds(1),
+            _ when minorityStops => null,
+            0 => TimeSpan.FromSeconds(2),
+            _ => Side.Last,
+        };
 }

@@ -11,6 +11,8 @@ internal sealed class KeepOldest(bool downIfAlone, bool isStrict) : ISplitBrainR
     {
         var isOldestAlone = side.Voters > 2 && side.VotersHeard == (side.HearsOldest ? 1 : side.Voters - 1);
         var wins = downIfAlone && isOldestAlone ? !side.HearsOldest : side.HearsOldest;
-        return wins ? side.AsWinner : isStrict ? null : 2 * Side.Last;
+        return wins ? side.AsWinner
+            : isStrict ? null
+            : 2 * Side.Last;
     }
 }

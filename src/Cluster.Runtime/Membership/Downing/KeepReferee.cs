@@ -18,7 +18,8 @@ internal sealed class KeepReferee(string referee, int voters, int witnesses, boo
         if (referee.Length > 0 && side.Members.Any(m => m.Name == referee && m.IsHeard) && side.VotersHeard >= voters)
             return side.AsWinner;
         // Both sides may reach them.
-        if (referee.Length == 0 && side.WitnessesSeen >= witnesses) return BySize.Wait(side);
+        if (referee.Length == 0 && side.WitnessesSeen >= witnesses)
+            return BySize.Wait(side);
         return isStrict ? null : 2 * Side.Last + BySize.Wait(side);
     }
 }

@@ -30,8 +30,13 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
         foreach (var incarnation in snapshot.Incarnations.Where(row => row.State == IncarnationState.Down))
         {
             // Never match by address alone: a killed node comes back on the same port.
-            if (!members.TryGetValue(new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid), out var member)
-                || member.UniqueAddress == cluster.SelfUniqueAddress)
+            if (
+                !members.TryGetValue(
+                    new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid),
+                    out var member
+                )
+                || member.UniqueAddress == cluster.SelfUniqueAddress
+            )
             {
                 _seenDownAt.Remove(incarnation.Id);
                 _quarantined.Remove(incarnation.Id);
@@ -46,7 +51,8 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
             // Treats it as terminated at once, without waiting for the failure detector.
             if (_quarantined.Add(incarnation.Id))
                 system.EventStream.Publish(new QuarantinedEvent(member.Address, member.UniqueAddress.Uid));
-            if (member.Status != MemberStatus.Down) cluster.Down(member.Address);
+            if (member.Status != MemberStatus.Down)
+                cluster.Down(member.Address);
         }
         return waits;
     }
@@ -57,17 +63,25 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
     public List<Address> DownUnregistered(IEnumerable<Member> members, MembershipSnapshot snapshot)
     {
         var unregistered = members
-            .Where(m => m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up
-                && !snapshot.Incarnations.Any(row => row.Is(m.UniqueAddress)))
-            .Where(m => cluster.State.Members.Any(now => now.UniqueAddress == m.UniqueAddress && now.Status != MemberStatus.Down))
-            .Select(m => m.Address).ToList();
+            .Where(m =>
+                m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up
+                && !snapshot.Incarnations.Any(row => row.Is(m.UniqueAddress))
+            )
+            .Where(m =>
+                cluster.State.Members.Any(now =>
+                    now.UniqueAddress == m.UniqueAddress && now.Status != MemberStatus.Down
+                )
+            )
+            .Select(m => m.Address)
+            .ToList();
         unregistered.ForEach(cluster.Down);
         return unregistered;
     }
 
     private bool IsGracePeriodOver(Incarnation incarnation, TimeSpan now)
     {
-        if (!_seenDownAt.TryGetValue(incarnation.Id, out var since)) _seenDownAt[incarnation.Id] = since = now;
+        if (!_seenDownAt.TryGetValue(incarnation.Id, out var since))
+            _seenDownAt[incarnation.Id] = since = now;
         return since == TimeSpan.MinValue || now - since >= GracePeriod;
     }
 }

@@ -11,7 +11,12 @@ namespace ActorCluster.Membership;
 /// </remarks>
 internal sealed class RemovalEcho : UntypedActor, IWithTimers
 {
-    private static readonly TimeSpan[] Again = [TimeSpan.FromMilliseconds(50), TimeSpan.FromMilliseconds(250), TimeSpan.FromMilliseconds(600)];
+    private static readonly TimeSpan[] Again =
+    [
+        TimeSpan.FromMilliseconds(50),
+        TimeSpan.FromMilliseconds(250),
+        TimeSpan.FromMilliseconds(600),
+    ];
 
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly ActorSelection _watcher = Context.ActorSelection("/system/remote-watcher");
@@ -29,7 +34,8 @@ internal sealed class RemovalEcho : UntypedActor, IWithTimers
             case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:
                 // Reported as a graceful exit, because it is quarantined already.
                 var echo = new Echo(new ClusterEvent.MemberRemoved(removed.Member, MemberStatus.Exiting));
-                foreach (var pause in Again) Timers.StartSingleTimer((removed.Member.UniqueAddress, pause), echo, pause);
+                foreach (var pause in Again)
+                    Timers.StartSingleTimer((removed.Member.UniqueAddress, pause), echo, pause);
                 break;
             case Echo(var removed) when _cluster.State.Members.All(m => m.Address != removed.Member.Address):
                 _watcher.Tell(removed);

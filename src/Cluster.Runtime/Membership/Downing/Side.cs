@@ -28,7 +28,12 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     /// The wait of a side that should survive. It grows with the number of nodes that the side would down, so that a
     /// node with several failed links is downed before it can act.
     /// </summary>
-    internal TimeSpan AsWinner => TimeSpan.FromSeconds(Voters - VotersHeard <= 1 ? 0 : 2 * VotersHeard >= Voters ? 1 : 2);
+    internal TimeSpan AsWinner =>
+        TimeSpan.FromSeconds(
+            Voters - VotersHeard <= 1 ? 0
+            : 2 * VotersHeard >= Voters ? 1
+            : 2
+        );
 }
 
 /// <summary>A member as one node sees it.</summary>

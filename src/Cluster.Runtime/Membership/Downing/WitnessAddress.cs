@@ -12,11 +12,15 @@ internal static partial class WitnessAddress
     /// <summary>How to fix the address; null if it is valid.</summary>
     public static string? Fault(string witness)
     {
-        if (IsStore(witness)) return null;
-        if (!Uri.TryCreate(witness, UriKind.Absolute, out var url)
-            || url is not ({ Scheme: "http" or "https" or "file" } or { Scheme: "tcp", Port: > 0 }))
+        if (IsStore(witness))
+            return null;
+        if (
+            !Uri.TryCreate(witness, UriKind.Absolute, out var url)
+            || url is not ({ Scheme: "http" or "https" or "file" } or { Scheme: "tcp", Port: > 0 })
+        )
             return "give http://host/, https://host/, tcp://host:port, file:///path or store";
-        if (url.UserInfo.Length > 0) return "give it without name and password";
+        if (url.UserInfo.Length > 0)
+            return "give it without name and password";
         return IPAddress.TryParse(url.IdnHost, out var address) && IsLinkLocal(address)
             ? "give an address that is not link-local"
             : null;
@@ -26,7 +30,8 @@ internal static partial class WitnessAddress
     /// Each side of a network partition has its own link-local addresses, and clouds serve credentials at one.
     /// </summary>
     public static bool IsLinkLocal(IPAddress address) =>
-        address.IsIPv6LinkLocal || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
+        address.IsIPv6LinkLocal
+        || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
     /// <summary>The address without credentials and query, because the status is public.</summary>
     public static string Shown(string witness) => Secrets().Replace(witness, "");

@@ -13,7 +13,8 @@ internal static class WitnessCall
     /// </summary>
     public static async Task<(bool IsSeen, string Answer)> AskAsync(string witness, CancellationToken stop)
     {
-        if (WitnessAddress.IsStore(witness)) return (true, "counts for every node that reaches it");
+        if (WitnessAddress.IsStore(witness))
+            return (true, "counts for every node that reaches it");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Within);
         try
@@ -26,22 +27,36 @@ internal static class WitnessCall
                     : (false, "it is not there");
             if (url.Scheme == "tcp")
             {
-                using var connection = await Outbound.ConnectAsync(url.IdnHost, url.Port, limit.Token).ConfigureAwait(false);
+                using var connection = await Outbound
+                    .ConnectAsync(url.IdnHost, url.Port, limit.Token)
+                    .ConfigureAwait(false);
                 return (true, "connected");
             }
-            using var answer = await Http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, limit.Token).ConfigureAwait(false);
+            using var answer = await Http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, limit.Token)
+                .ConfigureAwait(false);
             return ((int)answer.StatusCode is >= 200 and < 500, $"status {(int)answer.StatusCode}");
         }
         catch (Exception cause)
-            when (cause is OperationCanceledException or HttpRequestException or SocketException or IOException or ArgumentException)
+            when (cause
+                    is OperationCanceledException
+                        or HttpRequestException
+                        or SocketException
+                        or IOException
+                        or ArgumentException
+            )
         {
-            return (false, cause switch
-            {
-                OperationCanceledException => $"no answer within {Within.TotalSeconds} s",
-                HttpRequestException { HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError) } http =>
-                    $"no proper answer ({http.HttpRequestError})",
-                _ => cause.Message,
-            });
+            return (
+                false,
+                cause switch
+                {
+                    OperationCanceledException => $"no answer within {Within.TotalSeconds} s",
+                    HttpRequestException
+                    {
+                        HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError)
+                    } http => $"no proper answer ({http.HttpRequestError})",
+                    _ => cause.Message,
+                }
+            );
         }
     }
 }

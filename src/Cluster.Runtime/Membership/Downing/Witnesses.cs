@@ -18,7 +18,8 @@ internal sealed class Witnesses : IDisposable
     public Witnesses(ImmutableArray<string> witnesses, ILogger log)
     {
         _answers = [.. witnesses.Select(w => new LastAnswer(WitnessAddress.Shown(w), false, "", null))];
-        foreach (var (index, witness) in witnesses.Index()) _ = Task.Run(() => KeepAskingAsync(index, witness, log));
+        foreach (var (index, witness) in witnesses.Index())
+            _ = Task.Run(() => KeepAskingAsync(index, witness, log));
     }
 
     public ImmutableArray<WitnessStatusLine> Status =>
@@ -33,12 +34,18 @@ internal sealed class Witnesses : IDisposable
 
     private async Task KeepAskingAsync(int index, string witness, ILogger log)
     {
-        while (await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer)
-            && !_stop.IsCancellationRequested)
+        while (
+            await WitnessCall.AskAsync(witness, _stop.Token).ConfigureAwait(false) is var (isSeen, answer)
+            && !_stop.IsCancellationRequested
+        )
         {
             var before = _answers[index];
-            if (!isSeen && (before.IsSeen || before.At is null)) log.WitnessMissed(before.Witness, answer);
-            Volatile.Write(ref _answers[index], new LastAnswer(before.Witness, isSeen, answer, Stopwatch.GetTimestamp()));
+            if (!isSeen && (before.IsSeen || before.At is null))
+                log.WitnessMissed(before.Witness, answer);
+            Volatile.Write(
+                ref _answers[index],
+                new LastAnswer(before.Witness, isSeen, answer, Stopwatch.GetTimestamp())
+            );
             await Task.Delay(Between, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -27,18 +27,32 @@ public sealed class FailoverOptions
     public string Hours { get; set; } = "";
 
     private (TimeOnly From, TimeOnly To)? Window =>
-        Hours.Split(['-', '–'], StringSplitOptions.TrimEntries) is [var first, var last] && Time(first) is { } from && Time(last) is { } to && from != to ? (from, to) : null;
+        Hours.Split(['-', '–'], StringSplitOptions.TrimEntries) is [var first, var last]
+        && Time(first) is { } from
+        && Time(last) is { } to
+        && from != to
+            ? (from, to)
+            : null;
 
     internal bool GivesBackAt(TimeOnly now) => Window is not var (from, to) || now.IsBetween(from, to);
 
     internal IEnumerable<string> Faults()
     {
-        if (Hours.Length > 0 && Window is null) yield return $"Cluster:Failover:Hours is '{Hours}'; give two times of day, for example 22:00-05:00.";
-        if (!CommaList.Split(Prefer).All(PlainName.Is)) yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
+        if (Hours.Length > 0 && Window is null)
+            yield return $"Cluster:Failover:Hours is '{Hours}'; give two times of day, for example 22:00-05:00.";
+        if (!CommaList.Split(Prefer).All(PlainName.Is))
+            yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
     }
 
     private static TimeOnly? Time(string text) =>
         text is "24" or "24:00" ? TimeOnly.MinValue
-        : TimeOnly.TryParseExact(text, ["H:mm", "H.mm", "%H", "H:mm:ss"], CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time
+        : TimeOnly.TryParseExact(
+            text,
+            ["H:mm", "H.mm", "%H", "H:mm:ss"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var time
+        )
+            ? time
         : null;
 }

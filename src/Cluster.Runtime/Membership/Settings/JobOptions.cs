@@ -38,11 +38,17 @@ public sealed class JobOptions
     {
         (string Key, int Value, int Least, int Most)[] numbers =
         [
-            (nameof(ControllerRequestSize), ControllerRequestSize, 0, 1_000), (nameof(ControllerThreshold), ControllerThreshold, 0, int.MaxValue),
-            (nameof(AtOnce), AtOnce, 0, 1_000), (nameof(Attempts), Attempts, 1, 100), (nameof(QueueMax), QueueMax, 1, 1_000_000), (nameof(Keep), Keep, 100, 1_000_000),
+            (nameof(ControllerRequestSize), ControllerRequestSize, 0, 1_000),
+            (nameof(ControllerThreshold), ControllerThreshold, 0, int.MaxValue),
+            (nameof(AtOnce), AtOnce, 0, 1_000),
+            (nameof(Attempts), Attempts, 1, 100),
+            (nameof(QueueMax), QueueMax, 1, 1_000_000),
+            (nameof(Keep), Keep, 100, 1_000_000),
         ];
         foreach (var (key, value, least, most) in numbers)
-            if (value < least || value > most) yield return $"Cluster:Jobs:{key} is {value}; give {least} to {most}.";
-        if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromDays(7)) yield return $"Cluster:Jobs:Timeout is {Timeout}; give 00:00:01 to 7.00:00:00.";
+            if (value < least || value > most)
+                yield return $"Cluster:Jobs:{key} is {value}; give {least} to {most}.";
+        if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromDays(7))
+            yield return $"Cluster:Jobs:Timeout is {Timeout}; give 00:00:01 to 7.00:00:00.";
     }
 }

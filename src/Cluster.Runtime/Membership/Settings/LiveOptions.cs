@@ -32,8 +32,14 @@ internal sealed class LiveOptions
     /// <summary>What a node's configuration says of them.</summary>
     public static LiveOptions Of(RuntimeOptions options)
     {
-        var own = new LiveOptions { Affinity = options.Affinity, Failover = options.Failover, Jobs = options.Jobs };
-        if (options.Node.Mode != NodeMode.Worker) own.Modes[options.Node.Name] = options.Node.Mode;
+        var own = new LiveOptions
+        {
+            Affinity = options.Affinity,
+            Failover = options.Failover,
+            Jobs = options.Jobs,
+        };
+        if (options.Node.Mode != NodeMode.Worker)
+            own.Modes[options.Node.Name] = options.Node.Mode;
         return own;
     }
 
@@ -42,10 +48,15 @@ internal sealed class LiveOptions
     public static string PinKey(string shard) => $"Cluster:{nameof(Pins)}:{shard}";
 
     public IEnumerable<string> Faults() =>
-    [
-        .. Failover.Faults(), .. Jobs.Faults(),
-        .. Modes.Keys.Concat(Pins.Values).Where(node => !PlainName.Is(node)).Select(node => $"'{node}' is no name of a node; {PlainName.Mend}."),
-        .. Pins.Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
-            .Select(shard => $"{PinKey(shard)} names no shard; give 0 to {RoomShards - 1}."),
-    ];
+        [
+            .. Failover.Faults(),
+            .. Jobs.Faults(),
+            .. Modes
+                .Keys.Concat(Pins.Values)
+                .Where(node => !PlainName.Is(node))
+                .Select(node => $"'{node}' is no name of a node; {PlainName.Mend}."),
+            .. Pins
+                .Keys.Except(Enumerable.Range(0, RoomShards).Select(shard => $"{shard}"))
+                .Select(shard => $"{PinKey(shard)} names no shard; give 0 to {RoomShards - 1}."),
+        ];
 }

@@ -18,8 +18,10 @@ internal sealed class LiveSettings
         (Version, Cluster, Configured, Set) = (version, cluster, configured, set);
         Faults = [.. ClusterOptionsBinder.Bind(Options, configured.SetItems(set)), .. Options.Faults()];
         // A newer release may allow more. A node that runs already goes on, with what it can do.
-        if (Options.Jobs.Faults().Any()) Options.Jobs = new();
-        if (Options.Failover.Faults().Any()) Options.Failover = new();
+        if (Options.Jobs.Faults().Any())
+            Options.Jobs = new();
+        if (Options.Failover.Faults().Any())
+            Options.Failover = new();
     }
 
     public long Version { get; }
@@ -44,7 +46,9 @@ internal sealed class LiveSettings
     {
         var configured = Said(own).SetItems(cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None);
         var isSame = configured.SequenceEqual(Configured);
-        return isSame && (cluster == Cluster || configured.IsEmpty) ? this : new(isSame ? Version : Version + 1, cluster, configured, Set);
+        return isSame && (cluster == Cluster || configured.IsEmpty)
+            ? this
+            : new(isSame ? Version : Version + 1, cluster, configured, Set);
     }
 
     /// <summary>
@@ -59,18 +63,31 @@ internal sealed class LiveSettings
             var key = KeyOf(typed);
             if (value is null)
             {
-                if (set.ContainsKey(key)) set = set.Remove(key);
-                else configured = configured.ContainsKey(key) ? configured.Remove(key) : throw new ArgumentException($"Nobody has set {key}, so there is nothing to take back.");
+                if (set.ContainsKey(key))
+                    set = set.Remove(key);
+                else
+                    configured = configured.ContainsKey(key)
+                        ? configured.Remove(key)
+                        : throw new ArgumentException($"Nobody has set {key}, so there is nothing to take back.");
                 continue;
             }
             var alone = new LiveSettings(0, "", None, None.Add(key, value));
-            if (!alone.Faults.IsEmpty) throw new ArgumentException(string.Join(' ', alone.Faults));
-            var read = OptionValues.Of(alone.Options).FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
+            if (!alone.Faults.IsEmpty)
+                throw new ArgumentException(string.Join(' ', alone.Faults));
+            var read = OptionValues
+                .Of(alone.Options)
+                .FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
             if (int.TryParse(value, out var days) && read.Value == $"{days}.00:00:00")
-                throw new ArgumentException($"{read.Key} is '{value}', which would be days; give a unit, such as 30s or 30m.");
-            set = set.SetItem(read.Key ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."), read.Value);
+                throw new ArgumentException(
+                    $"{read.Key} is '{value}', which would be days; give a unit, such as 30s or 30m."
+                );
+            set = set.SetItem(
+                read.Key ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
+                read.Value
+            );
         }
-        if (set.Count > KeysMax) throw new ArgumentException($"{KeysMax} values are set, as many as are kept; take some back.");
+        if (set.Count > KeysMax)
+            throw new ArgumentException($"{KeysMax} values are set, as many as are kept; take some back.");
         return set.SequenceEqual(Set) && configured == Configured ? this : new(Version + 1, Cluster, configured, set);
     }
 
@@ -79,20 +96,29 @@ internal sealed class LiveSettings
 
     /// <summary>Why a node of this release may not come in; null where it may.</summary>
     /// <param name="isAnybodyIn">Else nothing counts that others brought along.</param>
-    public string? Refusal(bool isAnybodyIn) => !Faults.IsEmpty && (isAnybodyIn ? this : new(Version, "", None, Set)).Faults is { IsEmpty: false } faults
-        ? $"This node cannot obey the cluster's settings, version {Version}: {string.Join(' ', faults)} Start the release that wrote them, or: actorcluster settings reset KEY"
-        : null;
+    public string? Refusal(bool isAnybodyIn) =>
+        !Faults.IsEmpty && (isAnybodyIn ? this : new(Version, "", None, Set)).Faults is { IsEmpty: false } faults
+            ? $"This node cannot obey the cluster's settings, version {Version}: {string.Join(' ', faults)} Start the release that wrote them, or: actorcluster settings reset KEY"
+            : null;
 
     /// <summary>Where a node's configuration says something that does not count.</summary>
     public ImmutableArray<SettingDifferenceLine> DifferencesTo(LiveOptions own)
     {
         var counts = None.SetItems(OptionValues.Of(Options));
         var said = Said(own).SetItems(OptionValues.Of(own).Where(v => Configured.ContainsKey(v.Key))); // A default too, where another node has overruled it.
-        return [.. said.Select(v => new SettingDifferenceLine(v.Key, v.Value, counts.GetValueOrDefault(v.Key, ""))).Where(d => d.Here != d.Cluster)];
+        return
+        [
+            .. said.Select(v => new SettingDifferenceLine(v.Key, v.Value, counts.GetValueOrDefault(v.Key, "")))
+                .Where(d => d.Here != d.Cluster),
+        ];
     }
 
-    private static Values Said(LiveOptions own) => None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));
+    private static Values Said(LiveOptions own) =>
+        None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));
 
     private static string KeyOf(string typed) =>
-        typed.Trim().Replace("__", ":", StringComparison.Ordinal) is var key && key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase) ? key : $"Cluster:{key}";
+        typed.Trim().Replace("__", ":", StringComparison.Ordinal) is var key
+        && key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase)
+            ? key
+            : $"Cluster:{key}";
 }

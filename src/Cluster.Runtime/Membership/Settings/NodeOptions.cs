@@ -75,5 +75,6 @@ public sealed class NodeOptions
             yield return $"Cluster:Node:FrozenMax is {FrozenMax}; give 1 second to 30 days, for example 00:05:00, or 0 for no limit.";
     }
 
-    internal static bool IsWebUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
+    internal static bool IsWebUrl(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
 }

@@ -28,10 +28,13 @@ internal sealed class RuntimeOptions
     internal ImmutableArray<string> HostList => CommaList.Split(Hosts);
 
     public IEnumerable<string> Faults() =>
-    [
-        .. Node.Faults(), .. Store.Faults(), .. Failover.Faults(), .. Jobs.Faults(),
-        .. from twice in HostList.CountBy(name => name)
-           where twice.Value > 1
-           select $"Cluster:Hosts is '{Hosts}', which has '{twice.Key}' {twice.Value} times; name each node once.",
-    ];
+        [
+            .. Node.Faults(),
+            .. Store.Faults(),
+            .. Failover.Faults(),
+            .. Jobs.Faults(),
+            .. from twice in HostList.CountBy(name => name)
+            where twice.Value > 1
+            select $"Cluster:Hosts is '{Hosts}', which has '{twice.Key}' {twice.Value} times; name each node once.",
+        ];
 }

@@ -15,7 +15,9 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
             return;
         }
 
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(new SqliteConnectionStringBuilder(connection).DataSource))!);
+        Directory.CreateDirectory(
+            Path.GetDirectoryName(Path.GetFullPath(new SqliteConnectionStringBuilder(connection).DataSource))!
+        );
         options.UseSqlite(connection);
     }
 
@@ -25,9 +27,12 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
         using var scope = services.CreateScope();
         var database = scope.ServiceProvider.GetRequiredService<Accounts>().Database;
         using var transaction = database.BeginTransaction();
-        if (database.IsNpgsql()) database.ExecuteSqlRaw("SELECT pg_advisory_xact_lock(1)"); // Replicas start at the same time.
+        if (database.IsNpgsql())
+            database.ExecuteSqlRaw("SELECT pg_advisory_xact_lock(1)"); // Replicas start at the same time.
         var script = database.GenerateCreateScript();
-        database.ExecuteSqlRaw(script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS "));
+        database.ExecuteSqlRaw(
+            script.Replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ").Replace(" INDEX ", " INDEX IF NOT EXISTS ")
+        );
         transaction.Commit();
     }
 }

@@ -8,13 +8,17 @@ using Server;
 return await ClusterHost.RunAsync(args, args =>
 {
     var builder = WebApplication.CreateBuilder(args);
-    builder.Services.AddDbContext<Accounts>(options => Accounts.Use(options, builder.Configuration.GetConnectionString("actorcluster")!));
+    builder.Services.AddDbContext<Accounts>(options =>
+        Accounts.Use(options, builder.Configuration.GetConnectionString("actorcluster")!)
+    );
     builder.Services.AddDefaultIdentity<IdentityUser>().AddEntityFrameworkStores<Accounts>();
     builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the cookies of all.
     builder.Services.AddRazorPages();
     builder.Services.AddHealthChecks().AddClusterNode();
     builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub"); // An email address can change; this id cannot.
-    builder.Services.AddAkka("chat", akka => akka.WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms());
+    builder.Services.AddAkka("chat", akka =>
+        akka.WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms()
+    );
 
     var app = builder.Build();
     Accounts.CreateTables(app.Services);

@@ -18,6 +18,9 @@ public sealed class FailoverTests(ITestOutputHelper output)
         await nodes[1].ServesWithAsync();
         await nodes[1].Rooms.SayAsync("lobby", "ann", "after");
 
-        Assert.Equal(["before", "after"], (await nodes[1].Rooms.MessagesAsync("lobby")).Select(message => message.Text));
+        Assert.Equal(
+            ["before", "after"],
+            (await nodes[1].Rooms.MessagesAsync("lobby")).Select(message => message.Text)
+        );
     }
 }

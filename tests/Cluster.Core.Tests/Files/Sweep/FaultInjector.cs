@@ -49,15 +49,20 @@ internal sealed partial class FaultInjector(int at, bool endsProcess, bool isPos
     {
         lock (_lock)
         {
-            if (_isOver) return null;
+            if (_isOver)
+                return null;
             var fails = at >= 0 && (endsProcess ? Seen.Count >= at : Seen.Count == at);
             Seen.Add(point);
-            if (point.Action is "create" or "write" && !fails) _unflushed.Add(point.Subject);
-            if (point.Action == "fsync" && fails) Lose(path => path == point.Subject);
-            if (point.Action == "fsync") _unflushed.Remove(point.Subject);
+            if (point.Action is "create" or "write" && !fails)
+                _unflushed.Add(point.Subject);
+            if (point.Action == "fsync" && fails)
+                Lose(path => path == point.Subject);
+            if (point.Action == "fsync")
+                _unflushed.Remove(point.Subject);
 
             // A new name may reach the disk before the data does.
-            if (point.Action == "rename" && !fails) Lose(path => path.StartsWith(point.Subject, StringComparison.Ordinal));
+            if (point.Action == "rename" && !fails)
+                Lose(path => path.StartsWith(point.Subject, StringComparison.Ordinal));
             return !fails ? null
                 : point.Action != FaultPoints.Sql ? new IOException("An injected fault.")
                 : isPostgres ? new NpgsqlException("An injected fault.")
@@ -68,6 +73,7 @@ internal sealed partial class FaultInjector(int at, bool endsProcess, bool isPos
     private void Lose(Func<string, bool> which)
     {
         foreach (var path in _unflushed.Where(which).Where(File.Exists))
-            File.OpenHandle(path, FileMode.Truncate, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete).Dispose();
+            File.OpenHandle(path, FileMode.Truncate, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete)
+                .Dispose();
     }
 }

@@ -16,7 +16,8 @@ namespace ActorCluster.Tests.Files.Sweep;
 /// <param name="output">Gets the number of runs.</param>
 /// <param name="postgres">Null for SQLite.</param>
 /// <param name="s3">Null for a folder.</param>
-internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postgres, SeaweedServer? s3) : IAsyncDisposable
+internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postgres, SeaweedServer? s3)
+    : IAsyncDisposable
 {
     private const string Room = "lobby";
 
@@ -29,7 +30,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private string? _restoredDatabase;
     private string _backup = "";
 
-    public static TheoryData<string> Commands => ["upload", "deletion", "erasure", "move", "move back", "backup", "restore", "put-back"];
+    public static TheoryData<string> Commands =>
+        ["upload", "deletion", "erasure", "move", "move back", "backup", "restore", "put-back"];
 
     private IEnumerable<RoomFile> All => _files.Select(sent => sent.File);
 
@@ -43,15 +45,21 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         var command = CommandOf(name);
         var clean = new FaultInjector(-1, endsProcess: false, postgres is not null);
         await TryAsync(command, clean);
-        var points = clean.Seen.Index().GroupBy(point => FaultInjector.ShapeOf(point.Item))
-            .SelectMany(same => same.Take(FaultInjector.CountsATable(same.First().Item) ? Math.Min(2, eachShape) : eachShape)).ToList();
+        var points = clean
+            .Seen.Index()
+            .GroupBy(point => FaultInjector.ShapeOf(point.Item))
+            .SelectMany(same =>
+                same.Take(FaultInjector.CountsATable(same.First().Item) ? Math.Min(2, eachShape) : eachShape)
+            )
+            .ToList();
         Assert.True(points.Count > 3, $"{name} has only {points.Count} operations.");
         foreach (var (at, _) in points)
         {
             foreach (var endsProcess in (bool[])[false, true])
             {
                 var injector = new FaultInjector(at, endsProcess, postgres is not null);
-                if (await Record.ExceptionAsync(() => TryAsync(command, injector)) is not { } violation) continue;
+                if (await Record.ExceptionAsync(() => TryAsync(command, injector)) is not { } violation)
+                    continue;
                 var fault = endsProcess ? "the process ends at" : "an error in";
                 Assert.Fail($"{name}, {fault} operation {at}, {injector.Seen.ElementAtOrDefault(at)}: {violation}");
             }
@@ -64,7 +72,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     {
         _restored?.Dispose();
         _site?.Dispose();
-        if (_origin is not null) await _origin.DisposeAsync();
+        if (_origin is not null)
+            await _origin.DisposeAsync();
         _root.Remove();
     }
 
@@ -80,35 +89,49 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         await command.Later();
     }
 
-    private Command CommandOf(string name) => name switch
-    {
-        "upload" => new(() => OnNodeAsync(UploadAsync), _ => _site.ExpectReadableAsync([.. All, .. _uploaded]), TidyAsync([])),
-        "deletion" => Deletion(),
-        "erasure" => new(() => OnNodeAsync(EraseAsync), isDone => ExpectGoneAsync(isDone, OfAnn), TidyAsync(OfAnn)),
-        "move" => Move(_site.Store.Name),
-        "move back" => Move("database"),
-        "backup" => new(() => ToolAsync(_site, "backup", Shelf, "--keep", "1"), ExpectBackupAsync, () => Task.CompletedTask)
+    private Command CommandOf(string name) =>
+        name switch
         {
-            Prepare = () => Task.Run(ResetShelf),
-        },
-        "restore" => new(RestoreAsync, ExpectRestoredAsync, TidyRestoredAsync) { Prepare = NewPlaceAsync },
-        _ =>
-            new(() => ToolAsync(_site, "files", "put-back", _backup), isDone => _site.ExpectReadableAsync(isDone ? All : []), TidyAsync([]))
+            "upload" => new(
+                () => OnNodeAsync(UploadAsync),
+                _ => _site.ExpectReadableAsync([.. All, .. _uploaded]),
+                TidyAsync([])
+            ),
+            "deletion" => Deletion(),
+            "erasure" => new(() => OnNodeAsync(EraseAsync), isDone => ExpectGoneAsync(isDone, OfAnn), TidyAsync(OfAnn)),
+            "move" => Move(_site.Store.Name),
+            "move back" => Move("database"),
+            "backup" => new(
+                () => ToolAsync(_site, "backup", Shelf, "--keep", "1"),
+                ExpectBackupAsync,
+                () => Task.CompletedTask
+            )
+            {
+                Prepare = () => Task.Run(ResetShelf),
+            },
+            "restore" => new(RestoreAsync, ExpectRestoredAsync, TidyRestoredAsync) { Prepare = NewPlaceAsync },
+            _ => new(
+                () => ToolAsync(_site, "files", "put-back", _backup),
+                isDone => _site.ExpectReadableAsync(isDone ? All : []),
+                TidyAsync([])
+            )
             {
                 Prepare = async () =>
                 {
-                    foreach (var key in await _site.ObjectsAsync()) await _site.Store.DeleteAsync(key, default);
+                    foreach (var key in await _site.ObjectsAsync())
+                        await _site.Store.DeleteAsync(key, default);
                 },
             },
-    };
+        };
 
     private RoomFile[] OfAnn => [.. _files.Where(sent => sent.User == "ann").Select(sent => sent.File)];
 
-    private Func<Task> TidyAsync(RoomFile[] gone) => async () =>
-    {
-        await _site.TidyLaterAsync();
-        await _site.ExpectReadableAsync([.. All.Except(gone), .. _uploaded]);
-    };
+    private Func<Task> TidyAsync(RoomFile[] gone) =>
+        async () =>
+        {
+            await _site.TidyLaterAsync();
+            await _site.ExpectReadableAsync([.. All.Except(gone), .. _uploaded]);
+        };
 
     /// <summary>True if it has said that it is done.</summary>
     private async Task<bool> OnNodeAsync(Func<RoomFiles, Task> work)
@@ -134,7 +157,14 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
 
     private async Task UploadAsync(RoomFiles node) =>
         _uploaded.Add(
-            (await new FileUpload(Room, "ann", "new.bin", 777).StoreAsync(node, new MemoryStream(FileSite.Content(777)), default))!);
+            (
+                await new FileUpload(Room, "ann", "new.bin", 777).StoreAsync(
+                    node,
+                    new MemoryStream(FileSite.Content(777)),
+                    default
+                )
+            )!
+        );
 
     /// <summary>The message's commit has deleted the file's row. The deletion is done once a clean-up has nothing to report.</summary>
     private Command Deletion()
@@ -148,7 +178,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         async Task DeleteAsync(RoomFiles node)
         {
             await node.DropAsync([file]);
-            if (node.NeedsTidying) await node.TidyAsync();
+            if (node.NeedsTidying)
+                await node.TidyAsync();
         }
     }
 
@@ -168,25 +199,34 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private async Task ExpectGoneAsync(bool isDone, RoomFile[] gone)
     {
         await _site.ExpectReadableAsync(All.Except(gone));
-        if (!isDone) return;
+        if (!isDone)
+            return;
         var ids = string.Join(", ", gone.Select(file => $"'{file.Id}'"));
-        Assert.Empty((await _site.ReadAsync("id", $"saved_ac_file_object WHERE file IN ({ids})")).Intersect(await _site.ObjectsAsync()));
+        Assert.Empty(
+            (await _site.ReadAsync("id", $"saved_ac_file_object WHERE file IN ({ids})")).Intersect(
+                await _site.ObjectsAsync()
+            )
+        );
         Assert.Empty(await _site.ReadAsync("file", $"ac_file_part WHERE file IN ({ids})"));
     }
 
-    private Command Move(string target) => new(
-        () => ToolAsync(_site, "files", "move", "--to", target),
-        async isDone =>
-        {
-            await _site.ExpectReadableAsync(All);
-            var outside = await _site.ReadAsync("id", "ac_file_object WHERE state = 'current'");
-            if (isDone) Assert.Equal(target == "database" ? 0 : _files.Count, outside.Count);
-        },
-        TidyAsync([]));
+    private Command Move(string target) =>
+        new(
+            () => ToolAsync(_site, "files", "move", "--to", target),
+            async isDone =>
+            {
+                await _site.ExpectReadableAsync(All);
+                var outside = await _site.ReadAsync("id", "ac_file_object WHERE state = 'current'");
+                if (isDone)
+                    Assert.Equal(target == "database" ? 0 : _files.Count, outside.Count);
+            },
+            TidyAsync([])
+        );
 
     private void ResetShelf()
     {
-        if (Directory.Exists(Shelf)) Directory.Delete(Shelf, recursive: true);
+        if (Directory.Exists(Shelf))
+            Directory.Delete(Shelf, recursive: true);
         foreach (var file in Directory.GetFiles(_backup, "*", SearchOption.AllDirectories))
         {
             var copy = Path.Combine(Shelf, Path.GetRelativePath(Path.GetDirectoryName(_backup)!, file));
@@ -199,22 +239,32 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private async Task ExpectBackupAsync(bool isDone)
     {
         var backups = Directory.GetDirectories(Shelf, "*Z").Order().Select(Backup.At).ToList();
-        foreach (var backup in backups) await backup.VerifyAsync(default);
+        foreach (var backup in backups)
+            await backup.VerifyAsync(default);
         var outside = await _site.ReadAsync("file", "ac_file_object");
-        Assert.Contains(isDone ? [backups.Single()] : backups, backup => outside.All(id =>
-            new FileInfo(Path.Combine(backup.Folder, "files", id)) is { Exists: true } copy
-                && copy.Length == All.Single(f => f.Id == id).Bytes));
-        if (isDone) Assert.NotEqual(Path.GetFileName(_backup), Path.GetFileName(backups[0].Folder));
+        Assert.Contains(isDone ? [backups.Single()] : backups, backup =>
+            outside.All(id =>
+                new FileInfo(Path.Combine(backup.Folder, "files", id)) is { Exists: true } copy
+                && copy.Length == All.Single(f => f.Id == id).Bytes
+            )
+        );
+        if (isDone)
+            Assert.NotEqual(Path.GetFileName(_backup), Path.GetFileName(backups[0].Folder));
     }
 
     private async Task NewPlaceAsync()
     {
-        if (_restored is not null) await _restored.ResetObjectsAsync();
+        if (_restored is not null)
+            await _restored.ResetObjectsAsync();
         var database = _restored?.Address.IsPostgres == true ? _restoredDatabase : NewDatabase();
-        if (_restored?.Address.IsPostgres == true) await _restored.RunAsync("DROP SCHEMA IF EXISTS actorcluster CASCADE");
+        if (_restored?.Address.IsPostgres == true)
+            await _restored.RunAsync("DROP SCHEMA IF EXISTS actorcluster CASCADE");
         _restored?.Dispose();
         _restoredDatabase = database;
-        _restored = SiteOf(database ?? Path.Combine(_root.FullName, Path.GetRandomFileName(), "cluster.db"), NewOptions());
+        _restored = SiteOf(
+            database ?? Path.Combine(_root.FullName, Path.GetRandomFileName(), "cluster.db"),
+            NewOptions()
+        );
     }
 
     /// <summary>A restore that was whole, and only lost its last answer, rejects a second run.</summary>
@@ -236,7 +286,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
 
         var wouldServe = tables.Count > 0 && !tables.Contains(StorePreparation.HalfRestored);
         Assert.True(wouldServe || !isDone, "It says that it is done.");
-        if (wouldServe) await _restored.ExpectReadableAsync(All);
+        if (wouldServe)
+            await _restored.ExpectReadableAsync(All);
     }
 
     private async Task TidyRestoredAsync()
@@ -256,7 +307,8 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         await SendAsync(ForwardStream.PieceBytes + 1, "ann");
         options.Store = store;
         await _origin.RestartAsync();
-        foreach (var (bytes, user) in ((int, string)[])[(1_001, "bob"), (1_002, "ann"), (1_003, "ann")]) await SendAsync(bytes, user);
+        foreach (var (bytes, user) in ((int, string)[])[(1_001, "bob"), (1_002, "ann"), (1_003, "ann")])
+            await SendAsync(bytes, user);
         await _origin.Node.StopAsync();
         _backup = await _origin.BackUpAsync();
         _site = SiteOf(_origin.Database, options);
@@ -269,18 +321,21 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         }
     }
 
-    private SweepSite SiteOf(string database, FileStoreOptions options) => postgres is null
-        ? new(StoreLocation.Of(new() { Sqlite = database }), $"sqlite:{database}", options)
-        : new(StoreLocation.Of(new() { Postgres = database }), $"postgres:{database}", options);
+    private SweepSite SiteOf(string database, FileStoreOptions options) =>
+        postgres is null
+            ? new(StoreLocation.Of(new() { Sqlite = database }), $"sqlite:{database}", options)
+            : new(StoreLocation.Of(new() { Postgres = database }), $"postgres:{database}", options);
 
-    private FileStoreOptions NewOptions() => s3 is null
-        ? new() { Store = "folder", Folder = _root.CreateSubdirectory(Path.GetRandomFileName()).FullName }
-        : new() { Store = "s3", S3 = s3.OptionsFor(Path.GetRandomFileName()) };
+    private FileStoreOptions NewOptions() =>
+        s3 is null
+            ? new() { Store = "folder", Folder = _root.CreateSubdirectory(Path.GetRandomFileName()).FullName }
+            : new() { Store = "s3", S3 = s3.OptionsFor(Path.GetRandomFileName()) };
 
     /// <summary>Null for SQLite.</summary>
     private string? NewDatabase()
     {
-        if (postgres is null) return null;
+        if (postgres is null)
+            return null;
         var name = PostgresServer.NewSchema();
         postgres.Execute($"CREATE DATABASE {name}");
         return $"{postgres.ConnectionString};Database={name}";

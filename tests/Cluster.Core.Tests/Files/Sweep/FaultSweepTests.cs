@@ -17,14 +17,22 @@ public sealed class QuickSweepTests(ITestOutputHelper output)
 /// <summary>Each operation, with both databases and both stores.</summary>
 [Trait(Needs.Name, Needs.Program)]
 [Trait("Duration", "long")]
-public abstract class WholeSweepTests(S3StoreTests.Servers servers, ITestOutputHelper output, bool onPostgres, bool withS3)
-    : IClassFixture<S3StoreTests.Servers>
+public abstract class WholeSweepTests(
+    S3StoreTests.Servers servers,
+    ITestOutputHelper output,
+    bool onPostgres,
+    bool withS3
+) : IClassFixture<S3StoreTests.Servers>
 {
     [Theory]
     [MemberData(nameof(FaultSweep.Commands), MemberType = typeof(FaultSweep))]
     public async Task No_fault_loses_a_file_leaves_an_erased_one_or_passes_for_success(string command)
     {
-        await using var sweep = new FaultSweep(output, onPostgres ? servers.Postgres : null, withS3 ? servers.S3 : null);
+        await using var sweep = new FaultSweep(
+            output,
+            onPostgres ? servers.Postgres : null,
+            withS3 ? servers.S3 : null
+        );
         await sweep.RunAsync(command);
     }
 }

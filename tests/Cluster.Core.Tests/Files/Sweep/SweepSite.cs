@@ -14,14 +14,23 @@ namespace ActorCluster.Tests.Files.Sweep;
 internal sealed class SweepSite(StoreAddress address, string storeOption, FileStoreOptions options) : IDisposable
 {
     private static readonly string[] s_tables =
-        ["ac_file", "ac_file_hash", "ac_file_given_up", "ac_file_part", "ac_file_object", "ac_file_marker", "ac_file_owner"];
+    [
+        "ac_file",
+        "ac_file_hash",
+        "ac_file_given_up",
+        "ac_file_part",
+        "ac_file_object",
+        "ac_file_marker",
+        "ac_file_owner",
+    ];
 
     private readonly Dictionary<string, byte[]> _savedObjects = [];
 
     public StoreAddress Address => address;
 
     /// <summary>The store itself, behind the product's back.</summary>
-    public IListedFileStore Store { get; } = options.Folder.Length > 0 ? new FolderFileStore(options.Folder) : new S3FileStore(options.S3);
+    public IListedFileStore Store { get; } =
+        options.Folder.Length > 0 ? new FolderFileStore(options.Folder) : new S3FileStore(options.S3);
 
     /// <summary>What a new process has.</summary>
     public RoomFiles NewNode()
@@ -31,13 +40,18 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
         return files;
     }
 
-    public Task<(int Code, string Said)> ToolAsync(params string[] words) => ToolTests.RunAsync(
-    [
-        .. words, "--store", storeOption,
-        .. OptionValues.Of(options, "Cluster:Files").SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
-    ]);
+    public Task<(int Code, string Said)> ToolAsync(params string[] words) =>
+        ToolTests.RunAsync([
+            .. words,
+            "--store",
+            storeOption,
+            .. OptionValues
+                .Of(options, "Cluster:Files")
+                .SelectMany(setting => (string[])["--files", $"{setting.Key}={setting.Value}"]),
+        ]);
 
-    public async Task<List<string>> ObjectsAsync() => await Store.KeysAsync(default).Where(key => key.Length == 32).ToListAsync();
+    public async Task<List<string>> ObjectsAsync() =>
+        await Store.KeysAsync(default).Where(key => key.Length == 32).ToListAsync();
 
     public async Task<List<string>> ReadAsync(string column, string rows)
     {
@@ -58,21 +72,25 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
         foreach (var key in await ObjectsAsync())
         {
             using var bytes = new MemoryStream();
-            await using (var content = await Store.OpenAsync(key, 0, int.MaxValue, default)) await content!.CopyToAsync(bytes);
+            await using (var content = await Store.OpenAsync(key, 0, int.MaxValue, default))
+                await content!.CopyToAsync(bytes);
             _savedObjects[key] = bytes.ToArray();
         }
     }
 
     public async Task ResetAsync()
     {
-        await RunAsync(s_tables.Select(table => $"DELETE FROM {table}; INSERT INTO {table} SELECT * FROM saved_{table}"));
+        await RunAsync(
+            s_tables.Select(table => $"DELETE FROM {table}; INSERT INTO {table} SELECT * FROM saved_{table}")
+        );
         await ResetObjectsAsync();
     }
 
     public async Task ResetObjectsAsync()
     {
         var present = await ObjectsAsync();
-        foreach (var key in present.Except(_savedObjects.Keys)) await Store.DeleteAsync(key, default);
+        foreach (var key in present.Except(_savedObjects.Keys))
+            await Store.DeleteAsync(key, default);
         foreach (var key in _savedObjects.Keys.Except(present))
             await Store.WriteAsync(key, new MemoryStream(_savedObjects[key]), _savedObjects[key].Length, default);
     }
@@ -80,10 +98,17 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
     /// <summary>Cleans up as a node does two days later. Then the store must have the files' objects, and no others.</summary>
     public async Task TidyLaterAsync()
     {
-        await RunAsync(((string[])["ac_file", "ac_file_object"]).Select(
-            table => $"UPDATE {table} SET at = at - 172800000{(table == "ac_file" ? " WHERE message < 0" : "")}"));
-        using (var node = NewNode()) await node.TidyAsync();
-        Assert.Equal((await ReadAsync("o.id", "ac_file_object o JOIN ac_file f ON f.id = o.file")).Order(), (await ObjectsAsync()).Order());
+        await RunAsync(
+            ((string[])["ac_file", "ac_file_object"]).Select(table =>
+                $"UPDATE {table} SET at = at - 172800000{(table == "ac_file" ? " WHERE message < 0" : "")}"
+            )
+        );
+        using (var node = NewNode())
+            await node.TidyAsync();
+        Assert.Equal(
+            (await ReadAsync("o.id", "ac_file_object o JOIN ac_file f ON f.id = o.file")).Order(),
+            (await ObjectsAsync()).Order()
+        );
         Assert.Empty(await ReadAsync("file", "ac_file_part WHERE file NOT IN (SELECT id FROM ac_file)"));
         Assert.Equal((await ReadAsync("id", "ac_file")).Order(), (await ReadAsync("file", "ac_file_hash")).Order());
     }
@@ -95,9 +120,13 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
         {
             using var read = new MemoryStream();
             await using (var content = await node.OpenAsync(file.Id, 0, file.Bytes, default))
-                await (content ?? throw new InvalidDataException($"The file of {file.Bytes} bytes is lost.")).CopyToAsync(read);
+                await (
+                    content ?? throw new InvalidDataException($"The file of {file.Bytes} bytes is lost.")
+                ).CopyToAsync(read);
             Assert.True(
-                FileSite.Content((int)file.Bytes).AsSpan().SequenceEqual(read.ToArray()), $"The file of {file.Bytes} bytes has changed.");
+                FileSite.Content((int)file.Bytes).AsSpan().SequenceEqual(read.ToArray()),
+                $"The file of {file.Bytes} bytes has changed."
+            );
         }
     }
 
@@ -105,7 +134,8 @@ internal sealed class SweepSite(StoreAddress address, string storeOption, FileSt
     {
         (Store as IDisposable)?.Dispose();
         address.Postgres.Dispose();
-        if (address.IsPostgres) return;
+        if (address.IsPostgres)
+            return;
         using var pooled = new SqliteConnection(address.ConnectionString);
         SqliteConnection.ClearPool(pooled);
     }

@@ -7,10 +7,11 @@ namespace ActorCluster.Tests.Media.Janus;
 public sealed class JanusConfigurationTests
 {
     [Theory]
-    [InlineData("10.0.0.1", "ice_enforce_list = \"10.0.0.1\"")]   // This machine's own.
+    [InlineData("10.0.0.1", "ice_enforce_list = \"10.0.0.1\"")] // This machine's own.
     [InlineData("203.0.113.7", "nat_1_1_mapping = \"203.0.113.7\"")]
     [InlineData("", "ice_ignore_list = ")]
-    public void Media_is_offered_at_the_public_address(string address, string line) => Assert.Contains(line, Text(new() { PublicAddress = address }), StringComparison.Ordinal);
+    public void Media_is_offered_at_the_public_address(string address, string line) =>
+        Assert.Contains(line, Text(new() { PublicAddress = address }), StringComparison.Ordinal);
 
     [Fact]
     [Trait(Needs.Name, Needs.Linux)]
@@ -23,5 +24,10 @@ public sealed class JanusConfigurationTests
     }
 
     private static string Text(MediaOptions options) =>
-        string.Join('\n', JanusConfiguration.Files(new JanusPlace("janus", "/data \"x\"", "secret"), options, [IPAddress.Parse("10.0.0.1")]).Select(f => f.Text));
+        string.Join(
+            '\n',
+            JanusConfiguration
+                .Files(new JanusPlace("janus", "/data \"x\"", "secret"), options, [IPAddress.Parse("10.0.0.1")])
+                .Select(f => f.Text)
+        );
 }

@@ -30,14 +30,25 @@ public sealed class JanusProtocolTests : IAsyncLifetime
     [Fact]
     public async Task An_offer_gets_the_answer_of_its_own_request()
     {
-        _janus.Script = (name, request) => name != "joinandconfigure" ? null :
-        [
-            "no json", "[]", "{}", """{"janus":7}""", """{"janus":"event","transaction":"999","jsep":{"sdp":"nobody's"}}""", "\"" + new string('x', 2_000_000) + "\"",
-            FakeJanus.Event(request, "another session's", session: 77),
-            FakeJanus.Event(request, "another handle's").Replace($"\"sender\":{request["handle_id"]}", "\"sender\":78", StringComparison.Ordinal),
-            """{"janus":"success","transaction":"$T"}""",
-            FakeJanus.Event(request, "right"), FakeJanus.Event(request, "late"),
-        ];
+        _janus.Script = (name, request) =>
+            name != "joinandconfigure"
+                ? null
+                :
+                [
+                    "no json",
+                    "[]",
+                    "{}",
+                    """{"janus":7}""",
+                    """{"janus":"event","transaction":"999","jsep":{"sdp":"nobody's"}}""",
+                    "\"" + new string('x', 2_000_000) + "\"",
+                    FakeJanus.Event(request, "another session's", session: 77),
+                    FakeJanus
+                        .Event(request, "another handle's")
+                        .Replace($"\"sender\":{request["handle_id"]}", "\"sender\":78", StringComparison.Ordinal),
+                    """{"janus":"success","transaction":"$T"}""",
+                    FakeJanus.Event(request, "right"),
+                    FakeJanus.Event(request, "late"),
+                ];
         Assert.Equal("right", await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds));
 
         _janus.Script = (_, _) => null;
@@ -61,10 +72,16 @@ public sealed class JanusProtocolTests : IAsyncLifetime
         JsonObject? seen = null;
         _janus.Script = (name, request) =>
         {
-            if (name == "joinandconfigure") seen = request;
+            if (name == "joinandconfigure")
+                seen = request;
             return null;
         };
-        await _server.PublishAsync("raku", "ann\",\"room\":\"other", Sdp.Offer(more: "a=candidate:1 1 udp 5 127.0.0.1 8080 typ host"), Sdp.Kinds);
+        await _server.PublishAsync(
+            "raku",
+            "ann\",\"room\":\"other",
+            Sdp.Offer(more: "a=candidate:1 1 udp 5 127.0.0.1 8080 typ host"),
+            Sdp.Kinds
+        );
 
         Assert.Equal("raku", (string?)seen!["body"]!["room"]);
         Assert.DoesNotContain("candidate", (string?)seen["jsep"]!["sdp"], StringComparison.Ordinal);
@@ -76,9 +93,19 @@ public sealed class JanusProtocolTests : IAsyncLifetime
     [InlineData(437, MediaFailure.Refused)]
     public async Task A_refusal_says_what_may_be_done_and_leaves_no_connection(int code, MediaFailure kind)
     {
-        _janus.Script = (name, request) => name == "joinandconfigure" ? [FakeJanus.Event(request, "", $$"""{"error_code":{{code}},"error":"No."}""")] : null;
+        _janus.Script = (name, request) =>
+            name == "joinandconfigure"
+                ? [FakeJanus.Event(request, "", $$"""{"error_code":{{code}},"error":"No."}""")]
+                : null;
 
-        Assert.Equal(kind, (await Assert.ThrowsAsync<MediaException>(() => _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds))).Kind);
+        Assert.Equal(
+            kind,
+            (
+                await Assert.ThrowsAsync<MediaException>(() =>
+                    _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds)
+                )
+            ).Kind
+        );
         Assert.Equal(0, _server.Status.Connections);
     }
 
@@ -88,28 +115,52 @@ public sealed class JanusProtocolTests : IAsyncLifetime
         string[] there = ["ann#1", "#0"];
         _janus.Script = (name, request) =>
         {
-            if (name == "kick") there = [.. there.Where(f => f != (string?)request["request"]!["id"])];
+            if (name == "kick")
+                there = [.. there.Where(f => f != (string?)request["request"]!["id"])];
             var list = string.Join(',', there.Select(feed => $"{{\"id\":\"{feed}\"}}"));
-            return name == "listparticipants" ? [$$$"""{"janus":"success","transaction":"$T","response":{"participants":[{{{list}}}]}}"""] : null;
+            return name == "listparticipants"
+                ? [$$$"""{"janus":"success","transaction":"$T","response":{"participants":[{{{list}}}]}}"""]
+                : null;
         };
         _janus.Asked.Clear();
         await _server.EndRoomAsync("raku");
         await _server.EndRoomAsync("raku");
 
-        Assert.Equal(["edit", "listparticipants", "kick", "kick", "destroy", "listparticipants", "destroy"], _janus.Asked); // The first destroys our session, the last the room.
-        Assert.Equal(MediaFailure.NotThere, (await Assert.ThrowsAsync<MediaException>(() => _server.StopAsync("raku", "ann"))).Kind);
+        Assert.Equal(
+            ["edit", "listparticipants", "kick", "kick", "destroy", "listparticipants", "destroy"],
+            _janus.Asked
+        ); // The first destroys our session, the last the room.
+        Assert.Equal(
+            MediaFailure.NotThere,
+            (await Assert.ThrowsAsync<MediaException>(() => _server.StopAsync("raku", "ann"))).Kind
+        );
     }
 
     [Fact]
     public async Task Who_chooses_streams_hears_what_each_section_carries()
     {
         await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds);
-        await SayFromRoomAsync("""{"publishers":[{"id":"ann#1","streams":[{"mid":"0","description":"Audio"},{"mid":"1","description":"Camera"}]}]}""");
+        await SayFromRoomAsync(
+            """{"publishers":[{"id":"ann#1","streams":[{"mid":"0","description":"Audio"},{"mid":"1","description":"Camera"}]}]}"""
+        );
         await UntilAsync(() => _heard.Last() is MediaSending { Streams.Length: 2 }, "ann's two streams");
-        _janus.Script = (name, request) => name == "join"
-            ? [FakeJanus.Event(request, "offer", """{"streams":[{"mid":"a","feed_id":"ann#1","feed_mid":"1","feed_description":"Camera"},{"mid":"b","active":false}]}""")] : null;
+        _janus.Script = (name, request) =>
+            name == "join"
+                ?
+                [
+                    FakeJanus.Event(
+                        request,
+                        "offer",
+                        """{"streams":[{"mid":"a","feed_id":"ann#1","feed_mid":"1","feed_description":"Camera"},{"mid":"b","active":false}]}"""
+                    ),
+                ]
+                : null;
 
-        var offer = await _server.SubscribeAsync("raku", "bob", [new("ann", MediaKind.Camera), new("eve", MediaKind.Audio)]);
+        var offer = await _server.SubscribeAsync(
+            "raku",
+            "bob",
+            [new("ann", MediaKind.Camera), new("eve", MediaKind.Audio)]
+        );
         Assert.Equal(("offer", true), (offer.Sdp, offer.IsNew));
         Assert.Equal([new("a", new("ann", MediaKind.Camera))], offer.Sections.ToArray());
         Assert.Equal((2 * 10) + 2, _server.Status.Load);
@@ -124,7 +175,10 @@ public sealed class JanusProtocolTests : IAsyncLifetime
         await _server.PublishAsync("raku", "ann", Sdp.Offer(), Sdp.Kinds);
         var handle = FakeJanus.Session + 3;
         await _janus.SayAsync($$"""{"janus":"hangup","session_id":99,"sender":{{handle}},"reason":"another room's"}""");
-        for (var i = 0; i < 2; i++) await _janus.SayAsync($$"""{"janus":"hangup","session_id":{{FakeJanus.Session + 1}},"sender":{{handle}},"reason":"ICE failed"}""");
+        for (var i = 0; i < 2; i++)
+            await _janus.SayAsync(
+                $$"""{"janus":"hangup","session_id":{{FakeJanus.Session + 1}},"sender":{{handle}},"reason":"ICE failed"}"""
+            );
 
         await UntilAsync(() => _heard.Last() is MediaDropped, "a dropped connection");
         Assert.Equal([new MediaDropped("raku", "ann", MediaWay.Sending, "ICE failed")], _heard.OfType<MediaDropped>());
@@ -135,7 +189,10 @@ public sealed class JanusProtocolTests : IAsyncLifetime
     {
         _janus.Die();
         await UntilAsync(() => _heard.Last() is MediaRoomLost, "the loss of the room");
-        Assert.Equal(MediaFailure.Unavailable, (await Assert.ThrowsAsync<MediaException>(() => _server.OpenRoomAsync("raku", new(), _heard.Enqueue))).Kind);
+        Assert.Equal(
+            MediaFailure.Unavailable,
+            (await Assert.ThrowsAsync<MediaException>(() => _server.OpenRoomAsync("raku", new(), _heard.Enqueue))).Kind
+        );
 
         _janus.Listen();
         await UntilAsync(() => _server.Status.IsHealthy, "a healthy server");
@@ -156,14 +213,19 @@ public sealed class JanusProtocolTests : IAsyncLifetime
         Assert.Equal((1, 0), (_server.Status.Rooms, _heard.OfType<MediaRoomLost>().Count()));
     }
 
-    private Task SayFromRoomAsync(string data) => _janus.SayAsync($$$"""{"janus":"event","session_id":{{{FakeJanus.Session + 1}}},"sender":{{{FakeJanus.Session + 2}}},"plugindata":{"data":{{{data}}}}}""");
+    private Task SayFromRoomAsync(string data) =>
+        _janus.SayAsync(
+            $$$"""{"janus":"event","session_id":{{{FakeJanus.Session + 1}}},"sender":{{{FakeJanus.Session + 2}}},"plugindata":{"data":{{{data}}}}}"""
+        );
 
     private async Task UntilAsync(Func<bool> isSo, string what)
     {
         for (var watch = Stopwatch.StartNew(); !isSo(); await Task.Delay(5))
         {
             if (watch.Elapsed > TestCluster.Patience)
-                Assert.Fail($"There was not {what} within {TestCluster.Patience}. Found: {_server.Status}, {_heard.LastOrDefault()}");
+                Assert.Fail(
+                    $"There was not {what} within {TestCluster.Patience}. Found: {_server.Status}, {_heard.LastOrDefault()}"
+                );
         }
     }
 }

@@ -28,12 +28,14 @@ public sealed class RelayEndpointTests : IDisposable
     [Fact]
     public void A_path_is_cut_after_three_silent_rounds_however_often_it_is_asked_about()
     {
-        var verdicts = Enumerable.Range(0, 4).Select(_ =>
-        {
-            var reaches = Enumerable.Range(0, 20).All(_ => _endpoint.Reaches(Peer));
-            _time.Advance(TimeSpan.FromSeconds(1));
-            return reaches;
-        });
+        var verdicts = Enumerable
+            .Range(0, 4)
+            .Select(_ =>
+            {
+                var reaches = Enumerable.Range(0, 20).All(_ => _endpoint.Reaches(Peer));
+                _time.Advance(TimeSpan.FromSeconds(1));
+                return reaches;
+            });
 
         Assert.Equal([true, true, true, false], verdicts);
     }
@@ -69,11 +71,17 @@ public sealed class RelayEndpointTests : IDisposable
     [Fact]
     public void A_range_without_a_free_pair_names_the_setting()
     {
-        using var ports = new RelayPorts(new() { RelayAddress = "127.0.0.1", RelayPorts = $"{Peer.Port - 2}-{Peer.Port}" }, NullLogger.Instance);
+        using var ports = new RelayPorts(
+            new() { RelayAddress = "127.0.0.1", RelayPorts = $"{Peer.Port - 2}-{Peer.Port}" },
+            NullLogger.Instance
+        );
 
         var failure = Assert.Throws<MediaException>(() => ports.Take());
 
-        Assert.Equal((MediaFailure.Full, "No port of Cluster:Media:RelayPorts is free; widen the range."), (failure.Kind, failure.Message));
+        Assert.Equal(
+            (MediaFailure.Full, "No port of Cluster:Media:RelayPorts is free; widen the range."),
+            (failure.Kind, failure.Message)
+        );
     }
 
     [Fact]

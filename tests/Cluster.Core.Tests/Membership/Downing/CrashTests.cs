@@ -20,7 +20,8 @@ public sealed class CrashTests(ITestOutputHelper output)
             var killed = nodes[oldest];
             await killed.CrashAsync();
             var since = Stopwatch.StartNew();
-            var back = Task.Delay(TimeSpan.FromSeconds(away)).ContinueWith(_ => nodes[oldest] = net.Start(killed.Name, port: killed.Port), TaskScheduler.Default);
+            var back = Task.Delay(TimeSpan.FromSeconds(away))
+                .ContinueWith(_ => nodes[oldest] = net.Start(killed.Name, port: killed.Port), TaskScheduler.Default);
             await net.SayInRoomsAsync(nodes[(oldest + 1) % 3]);
             Assert.True(since.Elapsed < TimeSpan.FromSeconds(5), $"The rooms answered after {since.Elapsed}.");
             net.Note($"rooms answer after {since.Elapsed.TotalSeconds:0.0} s");

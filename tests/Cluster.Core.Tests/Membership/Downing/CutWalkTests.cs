@@ -26,10 +26,21 @@ public sealed class CutWalkTests
     [InlineData("keep-referee WitnessQuorum=3", "n1 n2 | n3", "n1 n2", 11.5)]
     [InlineData("lease-majority", "n1 | n2 n3 | n4", "n2 n3", 6.5)]
     [InlineData("down-all", "n1 n2 | n3", "", 10.5)]
-    public void The_resolver_decides_which_side_survives_a_partition_and_how_soon(string settings, string cut, string incarnations, double seconds)
+    public void The_resolver_decides_which_side_survives_a_partition_and_how_soon(
+        string settings,
+        string cut,
+        string incarnations,
+        double seconds
+    )
     {
         var groups = cut.Split(" | ");
-        var outcome = CutWalk.Play(DowningRules.Named(Options(settings))!, [.. groups], [.. groups], [groups[^1]], witnesses: 2);
+        var outcome = CutWalk.Play(
+            DowningRules.Named(Options(settings))!,
+            [.. groups],
+            [.. groups],
+            [groups[^1]],
+            witnesses: 2
+        );
         Assert.Equal((incarnations, seconds), (string.Join(' ', outcome.Lives), outcome.Seconds));
     }
 
@@ -40,7 +51,8 @@ public sealed class CutWalkTests
         {
             Assert.All(CutWalk.All(resolver, 4, varyStore: true), cut =>
             {
-                if (!cut.Lives.IsEmpty || cut.Store.Length == 1) Assert.Contains(string.Join(' ', cut.Lives), cut.Store);
+                if (!cut.Lives.IsEmpty || cut.Store.Length == 1)
+                    Assert.Contains(string.Join(' ', cut.Lives), cut.Store);
                 Assert.Equal(cut.Store.IsEmpty ? 0 : 4 - cut.Lives.Length, cut.Stops.Length);
             });
         }
@@ -49,10 +61,15 @@ public sealed class CutWalkTests
     [Fact]
     public void A_node_with_two_failed_links_is_downed_before_it_can_down_their_ends()
     {
-        foreach (var resolver in DowningRules.Resolvers(Options("any QuorumSize=3 Referee=A")).Where(r => r is not DownAll))
+        foreach (
+            var resolver in DowningRules.Resolvers(Options("any QuorumSize=3 Referee=A")).Where(r => r is not DownAll)
+        )
             Assert.True(resolver.Wait(Missing("E")) < resolver.Wait(Missing("CD")), resolver.Name);
 
-        static Side Missing(string unheard) => new([.. "ABCDE".Select(name => new SideMember($"{name}", !unheard.Contains(name, StringComparison.Ordinal)))]);
+        static Side Missing(string unheard) =>
+            new([
+                .. "ABCDE".Select(name => new SideMember($"{name}", !unheard.Contains(name, StringComparison.Ordinal))),
+            ]);
     }
 
     [Fact]
@@ -62,7 +79,12 @@ public sealed class CutWalkTests
         for (var second = 0; second <= 8; second++)
         {
             Assert.Null(judge.StopReason);
-            judge.Decide(Rows.Of(second < 7 ? "ann bob" : "ann bob:down", second), row => row.Name == "ann" || second >= 7, _ => false, TimeSpan.FromSeconds(second));
+            judge.Decide(
+                Rows.Of(second < 7 ? "ann bob" : "ann bob:down", second),
+                row => row.Name == "ann" || second >= 7,
+                _ => false,
+                TimeSpan.FromSeconds(second)
+            );
         }
         Assert.Equal("its side of a network partition must stop, according to down-all", judge.StopReason);
     }
@@ -70,15 +92,26 @@ public sealed class CutWalkTests
     [Theory]
     [InlineData("core", 0)]
     [InlineData("nobodys", 3)]
-    public void Only_those_with_the_role_vote_unless_nobody_has_it(string role, int seconds) => Assert.Equal(
-        TimeSpan.FromSeconds(seconds),
-        new DowningRules(new KeepMajority(), role).Wait([.. Rows.Of("ann bob carl").Members.Select(row => row with { Roles = row.Name == "carl" ? "web, core" : "web" })], row => row.Name == "carl", default));
+    public void Only_those_with_the_role_vote_unless_nobody_has_it(string role, int seconds) =>
+        Assert.Equal(
+            TimeSpan.FromSeconds(seconds),
+            new DowningRules(new KeepMajority(), role).Wait(
+                [
+                    .. Rows.Of("ann bob carl")
+                        .Members.Select(row => row with { Roles = row.Name == "carl" ? "web, core" : "web" }),
+                ],
+                row => row.Name == "carl",
+                default
+            )
+        );
 
     [Fact]
     public void Where_a_programs_resolver_throws_the_larger_side_goes_on_late()
     {
         var own = new ApplicationResolver(new Broken());
-        Assert.All(CutWalk.All(own, 3).Where(c => c.Groups.Length == 2), cut => Assert.Equal((2, 11.5), (cut.Lives.Length, cut.Seconds)));
+        Assert.All(CutWalk.All(own, 3).Where(c => c.Groups.Length == 2), cut =>
+            Assert.Equal((2, 11.5), (cut.Lives.Length, cut.Seconds))
+        );
         Assert.Equal("The resolver own:broken threw InvalidOperationException: no zones", own.Fault);
     }
 
@@ -87,19 +120,39 @@ public sealed class CutWalkTests
     [InlineData("static-quorum QuorumSize=4", "QuorumSize is 4; give 1 to 3")]
     [InlineData("keep-referee Referee=dora", "Referee is 'dora', which is no member; give one of ann, bob, carl.")]
     [InlineData("keep-referee", "Referee is '' with 0 witnesses")]
-    [InlineData("keep-referee Witnesses=http://169.254.0.1/", "Witnesses has 'http://169.254.0.1/'; give an address that is not link-local.")]
-    [InlineData("keep-referee Witnesses=tcp://[fe80::1]:80", "Witnesses has 'tcp://[fe80::1]:80'; give an address that is not")]
-    [InlineData("keep-referee Witnesses=tcp://[::ffff:a9fe:1]:80", "Witnesses has 'tcp://[::ffff:a9fe:1]:80'; give an address that is not")]
-    [InlineData("keep-referee Witnesses=http://ann:secret@router/", "Witnesses has 'http://router/'; give it without name and password.")]
+    [InlineData(
+        "keep-referee Witnesses=http://169.254.0.1/",
+        "Witnesses has 'http://169.254.0.1/'; give an address that is not link-local."
+    )]
+    [InlineData(
+        "keep-referee Witnesses=tcp://[fe80::1]:80",
+        "Witnesses has 'tcp://[fe80::1]:80'; give an address that is not"
+    )]
+    [InlineData(
+        "keep-referee Witnesses=tcp://[::ffff:a9fe:1]:80",
+        "Witnesses has 'tcp://[::ffff:a9fe:1]:80'; give an address that is not"
+    )]
+    [InlineData(
+        "keep-referee Witnesses=http://ann:secret@router/",
+        "Witnesses has 'http://router/'; give it without name and password."
+    )]
     [InlineData("keep-referee Witnesses=tcp://router", "Witnesses has 'tcp://router'; give http://host/")]
     [InlineData("keep-referee Witnesses=store WitnessQuorum=2", "WitnessQuorum is 2; give 1 to 1")]
-    [InlineData("down-all StableAfter=00:00:01", "StableAfter is 00:00:01; give at least Cluster:Downing:HeartbeatPause (00:00:02)")]
+    [InlineData(
+        "down-all StableAfter=00:00:01",
+        "StableAfter is 00:00:01; give at least Cluster:Downing:HeartbeatPause (00:00:02)"
+    )]
     [InlineData("down-all Heartbeat=00:00:02", "Heartbeat is 00:00:02; give")]
     [InlineData("down-all SilentAfter=10", "SilentAfter is 10.00:00:00; give")]
     public void What_cannot_work_is_refused_with_key_value_and_mend(string settings, string fault) =>
-        Assert.StartsWith($"Cluster:Downing:{fault}", Assert.Single(DowningOptionsValidator.Faults(Options(settings), ["ann", "bob", "carl"])), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Cluster:Downing:{fault}",
+            Assert.Single(DowningOptionsValidator.Faults(Options(settings), ["ann", "bob", "carl"])),
+            StringComparison.Ordinal
+        );
 
-    private static DowningOptions Options(string settings) => new ConfigurationBuilder().AddCommandLine($"Strategy={settings}".Split(' ')).Build().Get<DowningOptions>()!;
+    private static DowningOptions Options(string settings) =>
+        new ConfigurationBuilder().AddCommandLine($"Strategy={settings}".Split(' ')).Build().Get<DowningOptions>()!;
 
     private sealed class Broken : ISplitBrainResolver
     {

@@ -19,10 +19,13 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         await net.JoinRoomsAsync(nodes[0]);
 
         var remote = (IRemoteActorRefProvider)((ExtendedActorSystem)nodes[0].System).Provider;
-        await remote.Transport.ManagementCommand(new ForceDisassociate(new Address("akka", "collab", "127.0.0.1", nodes[1].Port)));
+        await remote.Transport.ManagementCommand(
+            new ForceDisassociate(new Address("akka", "collab", "127.0.0.1", nodes[1].Port))
+        );
         await net.NotedAsync("Disassociated");
 
-        foreach (var node in nodes) await net.SayInRoomsAsync(node);
+        foreach (var node in nodes)
+            await net.SayInRoomsAsync(node);
         await TestNet.ServeAsync(nodes);
         Assert.Equal(2, nodes.Sum(n => n.Lives));
     }
@@ -35,7 +38,12 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         await net.JoinRoomsAsync(nodes[2]);
 
         await nodes[0].CutAsync(nodes[1]);
-        await TestNet.UntilAsync("one of ann and bob began anew", () => nodes[0].Lives + nodes[1].Lives, found => found > 2, Patience);
+        await TestNet.UntilAsync(
+            "one of ann and bob began anew",
+            () => nodes[0].Lives + nodes[1].Lives,
+            found => found > 2,
+            Patience
+        );
         var (gone, left) = nodes[0].Lives > 1 ? (nodes[0], nodes[1]) : (nodes[1], nodes[0]);
         await left.ServesWithAsync(nodes[2]);
         await left.ShowsAsync("decisions", "inputs", $"keep-majority; {gone.Name} not heard for");

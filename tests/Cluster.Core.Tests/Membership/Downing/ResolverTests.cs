@@ -13,7 +13,10 @@ public sealed class ResolverTests(ITestOutputHelper output)
     [Fact]
     public async Task Two_that_do_not_hear_each_other_stop_nobody_else_even_by_down_all()
     {
-        await using var net = new TestNet(output) { Settings = (_, o) => (o.OnDown, o.Downing.Strategy) = (OnDown.Exit, "down-all") };
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, o) => (o.OnDown, o.Downing.Strategy) = (OnDown.Exit, "down-all"),
+        };
         var nodes = await net.StartInOrderAsync("ann", "bob", "carl");
         await net.JoinRoomsAsync(nodes[2]);
 
@@ -30,11 +33,16 @@ public sealed class ResolverTests(ITestOutputHelper output)
         await using var net = new TestNet(output)
         {
             Settings = (name, o) => o.Node.Zone = name == "bob" ? "berlin" : "paris",
-            Services = (name, services) => _ = name == "carl" ? services : services.AddSingleton<ISplitBrainResolver, KeepBerlin>(),
+            Services = (name, services) =>
+                _ = name == "carl" ? services : services.AddSingleton<ISplitBrainResolver, KeepBerlin>(),
         };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         var refused = await Assert.ThrowsAsync<InvalidOperationException>(() => net.StartInOrderAsync("carl"));
-        Assert.Contains("Strategy is keep-majority on this node and own:keep-berlin in the cluster", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "Strategy is keep-majority on this node and own:keep-berlin in the cluster",
+            refused.Message,
+            StringComparison.Ordinal
+        );
 
         await nodes[0].CutOneWayAsync(nodes[1]);
 
@@ -45,9 +53,16 @@ public sealed class ResolverTests(ITestOutputHelper output)
     [Fact]
     public async Task A_role_that_nobody_has_is_told_by_the_first_host_and_refused_by_the_last()
     {
-        await using var net = new TestNet(output) { Settings = (_, o) => (o.Hosts, o.Downing.Role) = ("ann, bob", "core") };
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, o) => (o.Hosts, o.Downing.Role) = ("ann, bob", "core"),
+        };
         var ann = (await net.StartInOrderAsync("ann"))[0];
-        Assert.StartsWith("ready, but: Cluster:Downing:Role is 'core', which no member has", ann.Get<IGatewayNode>().Readiness.Reason, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "ready, but: Cluster:Downing:Role is 'core', which no member has",
+            ann.Get<IGatewayNode>().Readiness.Reason,
+            StringComparison.Ordinal
+        );
 
         Assert.Equal(ExitCodes.Refused, await net.Start("bob").Ended.WaitAsync(TestCluster.Patience));
         await net.NotedAsync("Cluster:Downing:Role is 'core', which none of ann, bob has.");
@@ -57,6 +72,7 @@ public sealed class ResolverTests(ITestOutputHelper output)
     {
         public string Name => "keep-berlin";
 
-        public TimeSpan? Wait(Side side) => side.Members.Any(m => m.IsHeard && m.Zone == "berlin") ? Side.First : Side.Last;
+        public TimeSpan? Wait(Side side) =>
+            side.Members.Any(m => m.IsHeard && m.Zone == "berlin") ? Side.First : Side.Last;
     }
 }

@@ -31,10 +31,16 @@ public sealed class WitnessTests(ITestOutputHelper output)
     [Fact]
     public async Task Of_two_the_younger_stays_where_it_alone_sees_the_witness()
     {
-        using TcpListener annsWay = Listen(), bobsWay = Listen();
+        using TcpListener annsWay = Listen(),
+            bobsWay = Listen();
         await using var net = new TestNet(output)
         {
-            Settings = (name, o) => (o.OnDown, o.Downing.Strategy, o.Downing.Witnesses) = (OnDown.Exit, "keep-referee", $"tcp://{(name == "ann" ? annsWay : bobsWay).LocalEndpoint}"),
+            Settings = (name, o) =>
+                (o.OnDown, o.Downing.Strategy, o.Downing.Witnesses) = (
+                    OnDown.Exit,
+                    "keep-referee",
+                    $"tcp://{(name == "ann" ? annsWay : bobsWay).LocalEndpoint}"
+                ),
         };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         Assert.True(Assert.Single(nodes[0].Status.Witnesses).Seen);

@@ -8,7 +8,10 @@ public sealed class LiveSettingsTests
     [Fact]
     public void The_first_node_with_a_value_decides_until_all_have_ended_and_an_operator_for_good()
     {
-        var live = LiveSettings.First.Joined("one", "ann", Own(0)).Joined("one", "bob", Own(5)).Joined("one", "carl", Own(9));
+        var live = LiveSettings
+            .First.Joined("one", "ann", Own(0))
+            .Joined("one", "bob", Own(5))
+            .Joined("one", "carl", Own(9));
         Assert.Equal((2, 5), (live.Version, Size(live)));
         Assert.Equal(9, Size(live.Joined("two", "carl", Own(9))));
 
@@ -23,7 +26,11 @@ public sealed class LiveSettingsTests
     [Fact]
     public void A_node_brings_its_own_mode_anew_with_each_start()
     {
-        var live = LiveSettings.First.Joined("one", "ann", LiveOptions.Of(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } }));
+        var live = LiveSettings.First.Joined(
+            "one",
+            "ann",
+            LiveOptions.Of(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } })
+        );
         Assert.Equal(NodeMode.FrontEnd, live.Joined("one", "bob", new()).Options.Modes["ann"]);
         Assert.Empty(live.Joined("one", "ann", new()).Options.Modes);
     }
@@ -31,7 +38,9 @@ public sealed class LiveSettingsTests
     [Fact]
     public void A_default_that_another_node_has_overruled_is_a_difference_and_can_be_had_back()
     {
-        var live = LiveSettings.First.Joined("one", "ann", new() { Failover = { Enabled = false } }).Joined("one", "bob", new());
+        var live = LiveSettings
+            .First.Joined("one", "ann", new() { Failover = { Enabled = false } })
+            .Joined("one", "bob", new());
         Assert.Equal("Cluster:Failover:Enabled", Assert.Single(live.DifferencesTo(new())).Key);
         Assert.True(live.Changed([new("Failover:Enabled", null)]).Options.Failover.Enabled);
     }
@@ -49,5 +58,9 @@ public sealed class LiveSettingsTests
     [InlineData("Pins:256", "ann", "0 to 255")]
     [InlineData("Affinity", null, "nothing to take back")]
     public void What_cannot_be_is_refused_with_its_mend(string key, string? value, string why) =>
-        Assert.Contains(why, Assert.Throws<ArgumentException>(() => LiveSettings.First.Changed([new(key, value)])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            why,
+            Assert.Throws<ArgumentException>(() => LiveSettings.First.Changed([new(key, value)])).Message,
+            StringComparison.Ordinal
+        );
 }

@@ -16,12 +16,15 @@ internal sealed class ModelClock : TimeProvider
     public override long GetTimestamp() => Volatile.Read(ref _elapsed);
 
     public override DateTimeOffset GetUtcNow() =>
-        Volatile.Read(ref _stoppedAt) is > 0 and var ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : base.GetUtcNow() - s_behind;
+        Volatile.Read(ref _stoppedAt) is > 0 and var ticks
+            ? new DateTimeOffset(ticks, TimeSpan.Zero)
+            : base.GetUtcNow() - s_behind;
 
     public void Advance(TimeSpan by) => Interlocked.Add(ref _elapsed, by.Ticks);
 
     /// <summary>
     /// Rows get the system's time, so the date stops exactly one retention ahead: all rows so far expire, and no later one.
     /// </summary>
-    public void ExpireAll(TimeSpan retention) => Volatile.Write(ref _stoppedAt, (base.GetUtcNow() + retention).UtcTicks);
+    public void ExpireAll(TimeSpan retention) =>
+        Volatile.Write(ref _stoppedAt, (base.GetUtcNow() + retention).UtcTicks);
 }

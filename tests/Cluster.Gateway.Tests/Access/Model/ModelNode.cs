@@ -45,23 +45,30 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     {
         _app = Builder().Build();
         _app.UseAuthentication();
-        _app.Use((context, next) =>
-        {
-            var pattern = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "";
-            if (pattern.StartsWith(Api, StringComparison.Ordinal)) coverage.AddRoute(context.Request.Method, pattern[Api.Length..]);
-            return next(context);
-        });
+        _app.Use(
+            (context, next) =>
+            {
+                var pattern = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "";
+                if (pattern.StartsWith(Api, StringComparison.Ordinal))
+                    coverage.AddRoute(context.Request.Method, pattern[Api.Length..]);
+                return next(context);
+            }
+        );
         _app.MapClusterGateway("/ws");
         _app.MapClusterApi(Api);
         _app.MapClusterHub();
         await _app.StartAsync();
-        await Eventually.IsAsync("the node is ready", () => Get<IGatewayNode>().Readiness.IsReady, () =>
-            $"{Get<IGatewayNode>().Readiness}");
+        await Eventually.IsAsync(
+            "the node is ready",
+            () => Get<IGatewayNode>().Readiness.IsReady,
+            () => $"{Get<IGatewayNode>().Readiness}"
+        );
     }
 
     public async Task StopAsync()
     {
-        if (_app is null) return;
+        if (_app is null)
+            return;
         await _app.StopAsync();
         await _app.DisposeAsync();
         _app = null;
@@ -71,8 +78,9 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     {
         Http.Dispose();
         await StopAsync();
-        using var own =
-            new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = _folder.At("cluster.db") }.ConnectionString);
+        using var own = new SqliteConnection(
+            new SqliteConnectionStringBuilder { DataSource = _folder.At("cluster.db") }.ConnectionString
+        );
         SqliteConnection.ClearPool(own);
         _folder.Dispose();
     }
@@ -85,29 +93,37 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
         builder.Logging.ClearProviders();
         builder.Services.AddAuthentication("token").AddScheme<AuthenticationSchemeOptions, TokenSignIn>("token", null);
         builder.Services.AddSingleton<IRoomPolicy>(Policy).AddSingleton(Feed);
-        builder.Services.AddSignalR()
-            .AddJsonProtocol(json => json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver());
+        builder
+            .Services.AddSignalR()
+            .AddJsonProtocol(json =>
+                json.PayloadSerializerOptions.TypeInfoResolver = new DefaultJsonTypeInfoResolver()
+            );
         builder.Services.AddClusterGateway(gateway =>
         {
             gateway.AllowsGuests = gateway.ListsPublicRooms = true;
             gateway.DisplayNameClaim = "nickname";
         });
-        builder.Services.AddAkka("collab", akka => akka
-            .WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
-            {
-                options.Secret = "only for tests";
-                options.Data = _folder.At("node");
-                if (postgres is null) options.Store.Sqlite = _folder.At("cluster.db");
-                else options.Store.Postgres = postgres;
-                options.Node.Name = "node1";
-                options.Node.Clients = clients;
-                options.Node.Clock = Clock;
-                options.Retention.JournalAge = Retention;
-                options.Limits.AskTimeout = ModelRun.Patience;
-            })
-            .WithPresence().WithChatRooms().WithConferences()
-            .WithFeedHandler<FeedRecorder>("events")
-            .WithMissedMessageHandler<FeedRecorder>("missed", feed => feed.Concurrency = 256));
+        builder.Services.AddAkka("collab", akka =>
+            akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), options =>
+                {
+                    options.Secret = "only for tests";
+                    options.Data = _folder.At("node");
+                    if (postgres is null)
+                        options.Store.Sqlite = _folder.At("cluster.db");
+                    else
+                        options.Store.Postgres = postgres;
+                    options.Node.Name = "node1";
+                    options.Node.Clients = clients;
+                    options.Node.Clock = Clock;
+                    options.Retention.JournalAge = Retention;
+                    options.Limits.AskTimeout = ModelRun.Patience;
+                })
+                .WithPresence()
+                .WithChatRooms()
+                .WithConferences()
+                .WithFeedHandler<FeedRecorder>("events")
+                .WithMissedMessageHandler<FeedRecorder>("missed", feed => feed.Concurrency = 256)
+        );
         return builder;
     }
 
@@ -115,10 +131,16 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
     private sealed class TokenSignIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logs)
         : AuthenticationHandler<AuthenticationSchemeOptions>(options, logs, UrlEncoder.Default)
     {
-        protected override Task<AuthenticateResult> HandleAuthenticateAsync() => Task.FromResult(
-            $"{Request.Headers.Authorization}".Split(' ', '-') is ["Bearer", var id, var name]
-                ? AuthenticateResult.Success(
-                    new(new(new ClaimsIdentity([new(ClaimTypes.Name, id), new("nickname", name)], "token")), "token"))
-                : AuthenticateResult.NoResult());
+        protected override Task<AuthenticateResult> HandleAuthenticateAsync() =>
+            Task.FromResult(
+                $"{Request.Headers.Authorization}".Split(' ', '-') is ["Bearer", var id, var name]
+                    ? AuthenticateResult.Success(
+                        new(
+                            new(new ClaimsIdentity([new(ClaimTypes.Name, id), new("nickname", name)], "token")),
+                            "token"
+                        )
+                    )
+                    : AuthenticateResult.NoResult()
+            );
     }
 }

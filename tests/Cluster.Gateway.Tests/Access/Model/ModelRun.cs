@@ -43,9 +43,15 @@ internal sealed class ModelRun(int firstSeed, int count)
     {
         get
         {
-            var patterns = _findings.GroupBy(finding => finding.Pattern).OrderByDescending(pattern => pattern.Count()).ToList();
+            var patterns = _findings
+                .GroupBy(finding => finding.Pattern)
+                .OrderByDescending(pattern => pattern.Count())
+                .ToList();
             var examples = patterns.Take(30).Select(pattern => $"{pattern.MinBy(finding => finding.Trace.Count)}");
-            return string.Join('\n', [.. patterns.Select(pattern => $"{pattern.Count()} times: {pattern.Key}"), .. examples]);
+            return string.Join(
+                '\n',
+                [.. patterns.Select(pattern => $"{pattern.Count()} times: {pattern.Key}"), .. examples]
+            );
         }
     }
 
@@ -54,7 +60,8 @@ internal sealed class ModelRun(int firstSeed, int count)
         _time.Start();
         var batches = Enumerable.Range(firstSeed, count).Chunk(SequencesPerNode);
         await Parallel.ForEachAsync(batches, new ParallelOptions { MaxDegreeOfParallelism = NodesAtOnce }, (seeds, _) =>
-            RunAsync(seeds));
+            RunAsync(seeds)
+        );
         _time.Stop();
     }
 
@@ -65,7 +72,8 @@ internal sealed class ModelRun(int firstSeed, int count)
         for (var passed = 0; passed < 9; passed++)
         {
             await second.WaitForNextTickAsync();
-            if (passed is > 0 and < 8) clock.Advance(TimeSpan.FromSeconds(3.5));
+            if (passed is > 0 and < 8)
+                clock.Advance(TimeSpan.FromSeconds(3.5));
         }
     }
 
@@ -73,14 +81,15 @@ internal sealed class ModelRun(int firstSeed, int count)
 
     private async ValueTask RunAsync(int[] seeds)
     {
-        if (StopsEarly && HasFindings) return;
+        if (StopsEarly && HasFindings)
+            return;
         await using var node = new ModelNode(NewDatabase?.Invoke(), Coverage);
         await node.StartAsync();
         var sequences = seeds.Select(seed => new Sequence(node, seed, Coverage)).ToList();
         Task AllAsync(Func<Sequence, Task> part) =>
             StopsEarly && sequences.Exists(sequence => sequence.Scene.Findings.All.Count > 0)
-            ? Task.CompletedTask
-            : Task.WhenAll(sequences.Select(sequence => sequence.TryAsync(part)));
+                ? Task.CompletedTask
+                : Task.WhenAll(sequences.Select(sequence => sequence.TryAsync(part)));
 
         await AllAsync(sequence => sequence.BeginAsync());
         await AllAsync(sequence => sequence.StepsAsync(25));
@@ -106,7 +115,8 @@ internal sealed class ModelRun(int firstSeed, int count)
         {
             await sequence.Scene.DisposeAsync();
             Interlocked.Add(ref _steps, sequence.Steps);
-            foreach (var finding in sequence.Scene.Findings.All.DistinctBy(finding => finding.Pattern)) _findings.Enqueue(finding);
+            foreach (var finding in sequence.Scene.Findings.All.DistinctBy(finding => finding.Pattern))
+                _findings.Enqueue(finding);
         }
     }
 }

@@ -24,9 +24,17 @@ internal sealed class Sequence
         var userData = new UserDataSteps(Scene, _rooms, _messages, queries, _streams);
         Time = new TimeSteps(Scene, _streams, queries);
         IEnumerable<Step> all =
-            [.. _rooms.All, .. _messages.All, .. _conferences.All, .. _streams.All, .. queries.All, .. userData.All];
+        [
+            .. _rooms.All,
+            .. _messages.All,
+            .. _conferences.All,
+            .. _streams.All,
+            .. queries.All,
+            .. userData.All,
+        ];
         all = all.Concat(new DraftSteps(Scene).All);
-        if (HasPolicy) all = all.Concat(_policy.All);
+        if (HasPolicy)
+            all = all.Concat(_policy.All);
         _steps = [.. all.SelectMany(step => Enumerable.Repeat(step, step.Weight * dice.Of(0, 1, 1, 1, 3)))];
     }
 
@@ -43,7 +51,8 @@ internal sealed class Sequence
     {
         try
         {
-            if (!Scene.Findings.HasDiverged) await Task.Run(() => part(this));
+            if (!Scene.Findings.HasDiverged)
+                await Task.Run(() => part(this));
         }
         catch (Exception cause)
         {
@@ -65,11 +74,15 @@ internal sealed class Sequence
                 await _rooms.JoinAsync(room, user);
             }
 
-            await (room is ConferenceModel conference
-                ? _conferences.ScheduleAsync(conference) : _rooms.CreateAsync((ChatModel)room));
+            await (
+                room is ConferenceModel conference
+                    ? _conferences.ScheduleAsync(conference)
+                    : _rooms.CreateAsync((ChatModel)room)
+            );
             foreach (var client in Scene.Clients.FindAll(_ => dice.Chance(55)))
             {
-                if (dice.Chance(50)) await _messages.SayAsync(room);
+                if (dice.Chance(50))
+                    await _messages.SayAsync(room);
                 await _rooms.EnterAsync(room, client.Name);
             }
         }
@@ -78,11 +91,12 @@ internal sealed class Sequence
     /// <summary>A step that finds nothing to act on does not count.</summary>
     public async Task StepsAsync(int count)
     {
-        for (var last = Steps + count; Steps < last && !Scene.Findings.HasDiverged;)
+        for (var last = Steps + count; Steps < last && !Scene.Findings.HasDiverged; )
         {
             var before = Scene.Findings.Trace.Count;
             await Scene.Dice.Of(_steps).TakeAsync();
-            if (Scene.Findings.Trace.Count > before) Steps++;
+            if (Scene.Findings.Trace.Count > before)
+                Steps++;
         }
     }
 
@@ -90,9 +104,15 @@ internal sealed class Sequence
     {
         var one = dice.Of(users);
         List<RoomModel> rooms = [new ConversationModel(one, dice.Of(users.FindAll(user => user != one)))];
-        var kinds = dice.Of("room", "private", "conference", "room private", "private conference", "room conference").Split(' ');
-        rooms.AddRange(kinds.Select(kind =>
-            kind == "conference" ? new ConferenceModel($"call{dice.Tag}") : (RoomModel)new GroupModel(kind, $"{kind}{dice.Tag}")));
+        var kinds = dice.Of("room", "private", "conference", "room private", "private conference", "room conference")
+            .Split(' ');
+        rooms.AddRange(
+            kinds.Select(kind =>
+                kind == "conference"
+                    ? new ConferenceModel($"call{dice.Tag}")
+                    : (RoomModel)new GroupModel(kind, $"{kind}{dice.Tag}")
+            )
+        );
         return rooms;
     }
 }

@@ -17,8 +17,10 @@ internal sealed partial class TenantPolicy : IRoomPolicy
     {
         var name = user.Identity!.Name!;
         var tag = Tag().Match(name).Value;
-        if (Tenants[tag].FailsFor == name) throw new InvalidOperationException("The policy's database is unavailable.");
-        var isAllowed = room.EndsWith(tag, StringComparison.Ordinal)
+        if (Tenants[tag].FailsFor == name)
+            throw new InvalidOperationException("The policy's database is unavailable.");
+        var isAllowed =
+            room.EndsWith(tag, StringComparison.Ordinal)
             && Tenants[tag].Allows(name, $"{wish}", Addresses.LabelOf(room));
         return new(isAllowed ? null : "The policy says no.");
     }
@@ -26,7 +28,10 @@ internal sealed partial class TenantPolicy : IRoomPolicy
     public ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel)
     {
         var name = user.Identity!.Name!;
-        return new(Tenants[Tag().Match(name).Value].IsAdmin(name, room is null ? PolicyModel.AllRooms : Addresses.LabelOf(room)));
+        return new(
+            Tenants[Tag().Match(name).Value]
+                .IsAdmin(name, room is null ? PolicyModel.AllRooms : Addresses.LabelOf(room))
+        );
     }
 
     [GeneratedRegex(@"s\d+q")]

@@ -14,7 +14,10 @@ internal sealed class AuctionClient(IReadOnlyList<Uri> hosts) : IDisposable
     private static readonly TimeSpan s_backoff = TimeSpan.FromMilliseconds(100);
 
     // Without draining, leaving a stream closes its connection at once.
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, MaxResponseDrainSize = 0 }) { Timeout = s_silenceLimit };
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, MaxResponseDrainSize = 0 })
+    {
+        Timeout = s_silenceLimit,
+    };
     private int _retries;
     private int _resumes;
 
@@ -24,16 +27,31 @@ internal sealed class AuctionClient(IReadOnlyList<Uri> hosts) : IDisposable
 
     /// <summary>Retries with the same idempotency key until there is a reply.</summary>
     /// <exception cref="InvalidOperationException">A node has said that no retry can succeed.</exception>
-    public async Task<EntityReply> SendAsync(int node, string lot, LotCommand command, string user, Guid once, CancellationToken cancel)
+    public async Task<EntityReply> SendAsync(
+        int node,
+        string lot,
+        LotCommand command,
+        string user,
+        Guid once,
+        CancellationToken cancel
+    )
     {
         while (true)
         {
             try
             {
-                using var response = await _http.PostAsJsonAsync(UrlOf(node++, $"{lot}?user={user}&once={once}"), command, LotRules.Json, cancel);
-                if (response.IsSuccessStatusCode) return (await response.Content.ReadFromJsonAsync<EntityReply>(LotRules.Json, cancel))!;
+                using var response = await _http.PostAsJsonAsync(
+                    UrlOf(node++, $"{lot}?user={user}&once={once}"),
+                    command,
+                    LotRules.Json,
+                    cancel
+                );
+                if (response.IsSuccessStatusCode)
+                    return (await response.Content.ReadFromJsonAsync<EntityReply>(LotRules.Json, cancel))!;
                 if (response.StatusCode == HttpStatusCode.UnprocessableEntity)
-                    throw new InvalidOperationException($"{command} has failed for good: {await response.Content.ReadAsStringAsync(cancel)}");
+                    throw new InvalidOperationException(
+                        $"{command} has failed for good: {await response.Content.ReadAsStringAsync(cancel)}"
+                    );
             }
             catch (Exception cause) when (IsNoAnswer(cause))
             {
@@ -59,13 +77,18 @@ internal sealed class AuctionClient(IReadOnlyList<Uri> hosts) : IDisposable
             {
                 var url = UrlOf(node++, $"{lot}?after={seen.LastOrDefault()?.Seq ?? 0}");
                 using var response = await _http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, cancel);
-                using var lines = new StreamReader(await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(cancel));
+                using var lines = new StreamReader(
+                    await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(cancel)
+                );
                 while (await ReadLineAsync(lines, cancel) is { } line)
                 {
-                    if (line.Length == 0) continue;
+                    if (line.Length == 0)
+                        continue;
                     seen.Add(JsonSerializer.Deserialize<LotEntry>(line, LotRules.Json)!);
-                    if (seen[^1].Event is Closed) return;
-                    if (seen.Count % movesAfter == 0) break;
+                    if (seen[^1].Event is Closed)
+                        return;
+                    if (seen.Count % movesAfter == 0)
+                        break;
                 }
             }
             catch (Exception cause) when (IsNoAnswer(cause))
@@ -80,7 +103,8 @@ internal sealed class AuctionClient(IReadOnlyList<Uri> hosts) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    private static bool IsNoAnswer(Exception cause) => cause is HttpRequestException or IOException or SocketException or OperationCanceledException;
+    private static bool IsNoAnswer(Exception cause) =>
+        cause is HttpRequestException or IOException or SocketException or OperationCanceledException;
 
     private static async Task<string?> ReadLineAsync(StreamReader lines, CancellationToken cancel)
     {

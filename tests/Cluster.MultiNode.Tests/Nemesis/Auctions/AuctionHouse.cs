@@ -45,17 +45,29 @@ internal sealed class AuctionHouse : IDisposable
 
         // Only the database is read, since a call would wake a lot and so fire its timer.
         var histories = await ReadAsync(store);
-        while (!_giveUp.IsCancellationRequested && !_lots.All(lot => histories[lot.Id].Any(entry => entry.Event is Closed)))
+        while (
+            !_giveUp.IsCancellationRequested && !_lots.All(lot => histories[lot.Id].Any(entry => entry.Event is Closed))
+        )
         {
             await Task.Delay(250);
             histories = await ReadAsync(store);
         }
 
-        List<string> violations = [.. _failures, .. _lots.SelectMany(lot => AuctionJudge.Check(lot, [.. histories[lot.Id]]))];
+        List<string> violations =
+        [
+            .. _failures,
+            .. _lots.SelectMany(lot => AuctionJudge.Check(lot, [.. histories[lot.Id]])),
+        ];
         var events = histories.SelectMany(history => history).Select(entry => entry.Event).ToList();
-        var replies = _lots.SelectMany(lot => lot.Replies).DistinctBy(reply => reply.Bid).Select(reply => reply.Reply).ToList();
-        if (!events.OfType<BidPlaced>().Any()) violations.Add("No bid was accepted.");
-        foreach (var violation in violations.Take(20)) violate(violation);
+        var replies = _lots
+            .SelectMany(lot => lot.Replies)
+            .DistinctBy(reply => reply.Bid)
+            .Select(reply => reply.Reply)
+            .ToList();
+        if (!events.OfType<BidPlaced>().Any())
+            violations.Add("No bid was accepted.");
+        foreach (var violation in violations.Take(20))
+            violate(violation);
         return new AuctionReport
         {
             Lots = _lots.Count,
@@ -81,14 +93,21 @@ internal sealed class AuctionHouse : IDisposable
 
     private static async Task<ILookup<string, LotEntry>> ReadAsync(NpgsqlConnection store)
     {
-        var rows = await StoreSession.On(store).ReadAsync(
-            row => (Lot: row.GetString(0)[Prefix.Length..], Entry: new LotEntry(row.GetInt64(1), EventOf(row.GetFieldValue<byte[]>(2)))),
-            $"""
-            SELECT persistence_id, sequence_number, message
-            FROM ac_journal
-            WHERE starts_with(persistence_id, '{Prefix}')
-            ORDER BY sequence_number
-            """);
+        var rows = await StoreSession
+            .On(store)
+            .ReadAsync(
+                row =>
+                    (
+                        Lot: row.GetString(0)[Prefix.Length..],
+                        Entry: new LotEntry(row.GetInt64(1), EventOf(row.GetFieldValue<byte[]>(2)))
+                    ),
+                $"""
+                SELECT persistence_id, sequence_number, message
+                FROM ac_journal
+                WHERE starts_with(persistence_id, '{Prefix}')
+                ORDER BY sequence_number
+                """
+            );
         return rows.ToLookup(row => row.Lot, row => row.Entry);
     }
 
@@ -96,7 +115,9 @@ internal sealed class AuctionHouse : IDisposable
     {
         using var row = JsonDocument.Parse(message);
         var name = row.RootElement.GetProperty("name").GetString();
-        var type = LotRules.Json.GetTypeInfo(typeof(LotEvent)).PolymorphismOptions!.DerivedTypes.Single(type => Equals(type.TypeDiscriminator, name));
+        var type = LotRules
+            .Json.GetTypeInfo(typeof(LotEvent))
+            .PolymorphismOptions!.DerivedTypes.Single(type => Equals(type.TypeDiscriminator, name));
         return (LotEvent)row.RootElement.GetProperty("data").Deserialize(type.DerivedType, LotRules.Json)!;
     }
 
@@ -119,11 +140,23 @@ internal sealed class AuctionHouse : IDisposable
         foreach (var (node, seen) in watched.Index())
         {
             var movesAfter = node == number % _nodes ? 10 : int.MaxValue;
-            _watching.Enqueue(RecordFailureAsync($"watcher {node} of {id}", _client.WatchAsync(node, id, seen, movesAfter, _giveUp.Token)));
+            _watching.Enqueue(
+                RecordFailureAsync(
+                    $"watcher {node} of {id}",
+                    _client.WatchAsync(node, id, seen, movesAfter, _giveUp.Token)
+                )
+            );
         }
 
         // The end is by this process's clock, since those of the nodes jump.
-        await _client.SendAsync(number, id, new Open(DateTimeOffset.UtcNow + s_lotLasts), "seller", Guid.NewGuid(), _giveUp.Token);
+        await _client.SendAsync(
+            number,
+            id,
+            new Open(DateTimeOffset.UtcNow + s_lotLasts),
+            "seller",
+            Guid.NewGuid(),
+            _giveUp.Token
+        );
         var opened = Stopwatch.GetTimestamp();
         var bidsFor = s_lotLasts * (isLeftAlone ? 0.3 : 1.1);
         var price = 0;
@@ -133,17 +166,30 @@ internal sealed class AuctionHouse : IDisposable
         {
             for (var turn = 0; Stopwatch.GetElapsedTime(opened) < bidsFor; turn++)
             {
-                var bid = new BidPlaced(Guid.NewGuid(), $"bidder{bidder}", Interlocked.Add(ref price, 10) - Random.Shared.Next(20));
+                var bid = new BidPlaced(
+                    Guid.NewGuid(),
+                    $"bidder{bidder}",
+                    Interlocked.Add(ref price, 10) - Random.Shared.Next(20)
+                );
                 await PlaceAsync(bidder + turn, bid);
-                if (turn % 5 == 0) await PlaceAsync(bidder + turn + 1, bid); // As after a lost reply, on another node.
+                if (turn % 5 == 0)
+                    await PlaceAsync(bidder + turn + 1, bid); // As after a lost reply, on another node.
                 await Task.Delay(s_betweenBids, _giveUp.Token);
             }
         }
 
         async Task PlaceAsync(int node, BidPlaced bid)
         {
-            var reply = await _client.SendAsync(node, id, new Bid(bid.Id, bid.Amount), bid.Bidder!, bid.Id, _giveUp.Token);
-            lock (replies) replies.Add(new BidReply(bid, reply));
+            var reply = await _client.SendAsync(
+                node,
+                id,
+                new Bid(bid.Id, bid.Amount),
+                bid.Bidder!,
+                bid.Id,
+                _giveUp.Token
+            );
+            lock (replies)
+                replies.Add(new BidReply(bid, reply));
         }
     }
 

@@ -9,7 +9,11 @@ internal sealed record BidReply(BidPlaced Bid, EntityReply Reply);
 /// <param name="Id">The lot's.</param>
 /// <param name="Replies">To its bids.</param>
 /// <param name="Watched">The events that each watcher has received.</param>
-internal sealed record LotRecord(string Id, IReadOnlyList<BidReply> Replies, IReadOnlyList<IReadOnlyList<LotEntry>> Watched);
+internal sealed record LotRecord(
+    string Id,
+    IReadOnlyList<BidReply> Replies,
+    IReadOnlyList<IReadOnlyList<LotEntry>> Watched
+);
 
 /// <summary>Compares what users were told with a lot's stored history.</summary>
 internal static class AuctionJudge
@@ -23,13 +27,16 @@ internal static class AuctionJudge
 
     private static IEnumerable<string> CheckBids(IReadOnlyList<BidReply> replies, IReadOnlyList<LotEntry> history)
     {
-        var stored = history.Where(entry => entry.Event is BidPlaced).ToLookup(entry => (BidPlaced)entry.Event, entry => entry.Seq);
+        var stored = history
+            .Where(entry => entry.Event is BidPlaced)
+            .ToLookup(entry => (BidPlaced)entry.Event, entry => entry.Seq);
         foreach (var (bid, reply) in replies.Distinct())
         {
             var places = stored[bid].ToList();
             if (reply.Rejection is not null)
             {
-                if (places.Count > 0) yield return $"a rejected bid is in the history: {bid}";
+                if (places.Count > 0)
+                    yield return $"a rejected bid is in the history: {bid}";
             }
             else if (places.Count != 1)
             {
@@ -47,9 +54,11 @@ internal static class AuctionJudge
 
     private static IEnumerable<string> CheckOutcome(List<LotEvent> events)
     {
-        if (events.OfType<Opened>().Count() is not 1 and var openings) yield return $"there are {openings} openings";
+        if (events.OfType<Opened>().Count() is not 1 and var openings)
+            yield return $"there are {openings} openings";
         var bids = events.OfType<BidPlaced>().ToList();
-        if (bids.Skip(1).Where((bid, before) => bid.Amount <= bids[before].Amount).Any()) yield return "a bid is not higher than the one before";
+        if (bids.Skip(1).Where((bid, before) => bid.Amount <= bids[before].Amount).Any())
+            yield return "a bid is not higher than the one before";
 
         var closes = events.OfType<Closed>().ToList();
         if (closes.Count != 1)
@@ -58,12 +67,17 @@ internal static class AuctionJudge
             yield break;
         }
 
-        if (events[^1] is not Closed) yield return "an event follows the close";
+        if (events[^1] is not Closed)
+            yield return "an event follows the close";
         var highest = bids.MaxBy(bid => bid.Amount);
-        if (closes[0] != new Closed(highest?.Bidder, highest?.Amount ?? 0)) yield return $"the winner is not the highest bidder: {closes[0]}, {highest}";
+        if (closes[0] != new Closed(highest?.Bidder, highest?.Amount ?? 0))
+            yield return $"the winner is not the highest bidder: {closes[0]}, {highest}";
     }
 
-    private static IEnumerable<string> CheckWatchers(IReadOnlyList<IReadOnlyList<LotEntry>> watched, IReadOnlyList<LotEntry> history) =>
+    private static IEnumerable<string> CheckWatchers(
+        IReadOnlyList<IReadOnlyList<LotEntry>> watched,
+        IReadOnlyList<LotEntry> history
+    ) =>
         from watcher in watched.Index()
         where !watcher.Item.SequenceEqual(history)
         let same = watcher.Item.TakeWhile((entry, i) => entry == history.ElementAtOrDefault(i)).Count()

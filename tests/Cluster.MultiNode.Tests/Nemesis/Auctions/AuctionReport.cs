@@ -29,6 +29,10 @@ internal sealed record AuctionReport
     public override string ToString() =>
         $"Auctions: {Lots} lots, {Closes} closes, {Winners} winners; {Acknowledged} bids acknowledged, {Stored} stored, {Rejected} rejected, "
         + $"{Retries} retries; {Watchers} watchers, {Resumes} resumes; {Violations} violations."
-        + (Violations > 0 ? "" : " Each acknowledged bid is in the history once, and no rejected one is. "
-            + "Each lot closed once, for its highest bidder. All watchers saw that history.");
+        + (
+            Violations > 0
+                ? ""
+                : " Each acknowledged bid is in the history once, and no rejected one is. "
+                    + "Each lot closed once, for its highest bidder. All watchers saw that history."
+        );
 }

@@ -9,7 +9,8 @@ using Microsoft.Extensions.Hosting;
 using Lots = ActorCluster.Entities.IEntities<
     ActorCluster.MultiNode.Tests.Nemesis.Auctions.Lot,
     ActorCluster.MultiNode.Tests.Nemesis.Auctions.LotCommand,
-    ActorCluster.MultiNode.Tests.Nemesis.Auctions.LotEvent>;
+    ActorCluster.MultiNode.Tests.Nemesis.Auctions.LotEvent
+>;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis.Auctions;
 
@@ -21,15 +22,16 @@ internal static class AuctionServer
     private static readonly TimeSpan s_heartbeat = TimeSpan.FromSeconds(1);
 
     public static Task<int> RunAsync(string[] arguments) => ClusterHost.RunAsync(arguments, given =>
-    {
-        var app = ChatServer.Build(given, "collab", (akka, settings) => akka
-            .WithClusterNode(settings.GetSection("Cluster"))
-            .WithEntities(LotRules.Kind, new LotRules())
-            .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory()));
-        app.MapPost("/lots/{id}", SendAsync);
-        app.MapGet("/lots/{id}", ListenAsync);
-        return app;
-    });
+        {
+            var app = ChatServer.Build(given, "collab", (akka, settings) =>
+                akka.WithClusterNode(settings.GetSection("Cluster"))
+                    .WithEntities(LotRules.Kind, new LotRules())
+                    .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
+            );
+            app.MapPost("/lots/{id}", SendAsync);
+            app.MapGet("/lots/{id}", ListenAsync);
+            return app;
+        });
 
     private static async Task<IResult> SendAsync(string id, string user, Guid once, HttpContext http, Lots lots)
     {
@@ -40,22 +42,36 @@ internal static class AuctionServer
         }
         catch (EntityException failure)
         {
-            var status = failure.IsTransient ? StatusCodes.Status503ServiceUnavailable : StatusCodes.Status422UnprocessableEntity;
+            var status = failure.IsTransient
+                ? StatusCodes.Status503ServiceUnavailable
+                : StatusCodes.Status422UnprocessableEntity;
             return Results.Text(failure.Message, statusCode: status);
         }
     }
 
     /// <summary>Writes a line for each event. Empty lines keep a watcher on a living node, so that a stream that is stuck is found.</summary>
-    private static async Task ListenAsync(string id, long after, HttpContext http, Lots lots, IHostApplicationLifetime lifetime)
+    private static async Task ListenAsync(
+        string id,
+        long after,
+        HttpContext http,
+        Lots lots,
+        IHostApplicationLifetime lifetime
+    )
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(
+            http.RequestAborted,
+            lifetime.ApplicationStopping
+        );
         await using var entries = lots.ListenAsync(id, after, end.Token).GetAsyncEnumerator();
         try
         {
             while (await WithHeartbeatsAsync(entries.MoveNextAsync().AsTask()))
             {
                 var entry = new LotEntry(entries.Current.Seq, entries.Current.Event);
-                await http.Response.WriteAsync(JsonSerializer.Serialize(entry, LotRules.Json) + "\n", CancellationToken.None);
+                await http.Response.WriteAsync(
+                    JsonSerializer.Serialize(entry, LotRules.Json) + "\n",
+                    CancellationToken.None
+                );
             }
         }
         catch (OperationCanceledException)

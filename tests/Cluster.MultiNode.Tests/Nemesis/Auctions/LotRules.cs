@@ -16,7 +16,11 @@ internal sealed record Bid(Guid Id, int Amount) : LotCommand;
 
 internal sealed record Close : LotCommand;
 
-[JsonDerivedType(typeof(Opened), "opened"), JsonDerivedType(typeof(BidPlaced), "bid"), JsonDerivedType(typeof(Closed), "closed")]
+[
+    JsonDerivedType(typeof(Opened), "opened"),
+    JsonDerivedType(typeof(BidPlaced), "bid"),
+    JsonDerivedType(typeof(Closed), "closed")
+]
 internal abstract record LotEvent;
 
 internal sealed record Opened(DateTimeOffset Ends) : LotEvent;
@@ -34,25 +38,28 @@ internal sealed class LotRules : IEntityRules<Lot, LotCommand, LotEvent>
     public const string Kind = "auction";
 
     /// <summary>For the HTTP calls between the users and <see cref="AuctionServer"/>.</summary>
-    public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    public static JsonSerializerOptions Json { get; } =
+        new(JsonSerializerDefaults.Web) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
     public Lot Initial => new();
 
-    public Decision<LotEvent> Decide(Lot state, LotCommand command, CommandContext context) => command switch
-    {
-        Open open => new Opened(open.Ends),
-        Close => new Closed(state.Leader, state.Highest),
-        _ when state.IsClosed => Decision.Reject("Closed"),
-        Bid bid when bid.Amount > state.Highest => new BidPlaced(bid.Id, context.User, bid.Amount),
-        _ => Decision.Reject("TooLow"),
-    };
+    public Decision<LotEvent> Decide(Lot state, LotCommand command, CommandContext context) =>
+        command switch
+        {
+            Open open => new Opened(open.Ends),
+            Close => new Closed(state.Leader, state.Highest),
+            _ when state.IsClosed => Decision.Reject("Closed"),
+            Bid bid when bid.Amount > state.Highest => new BidPlaced(bid.Id, context.User, bid.Amount),
+            _ => Decision.Reject("TooLow"),
+        };
 
-    public Lot Apply(Lot state, LotEvent happened) => happened switch
-    {
-        Opened opened => state with { Ends = opened.Ends },
-        BidPlaced bid => state with { Highest = bid.Amount, Leader = bid.Bidder },
-        _ => state with { IsClosed = true },
-    };
+    public Lot Apply(Lot state, LotEvent happened) =>
+        happened switch
+        {
+            Opened opened => state with { Ends = opened.Ends },
+            BidPlaced bid => state with { Highest = bid.Amount, Leader = bid.Bidder },
+            _ => state with { IsClosed = true },
+        };
 
     public EntityTimer<LotCommand>? TimerOf(Lot state) => state.Ends is { } ends ? new(ends, new Close()) : null;
 }

@@ -15,22 +15,25 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
     private MirrorMachine _primary = null!;
     private MirrorMachine _standby = null!;
 
-    public static IReadOnlyDictionary<string, Func<MirrorFaults, Task>> All { get; } = new Dictionary<string, Func<MirrorFaults, Task>>
-    {
-        ["primary-dies"] = faults => faults.DiesAsync("primary-dies", faults._primary),
-        ["standby-lags"] = faults => faults.StandbyLagsAsync(),
-        ["failback"] = faults => faults.FailbackAsync(),
-        ["standby-dies"] = faults => faults.DiesAsync("standby-dies", faults._standby),
-        ["witness-dies"] = faults => faults.DuringAsync("witness-dies", () => PowerCutAsync(faults.Witness), s_watched),
-        ["servers-cut"] = faults => faults.CutAsync("servers-cut", faults._primary, faults._standby),
-        ["primary-witness-cut"] = faults => faults.CutAsync("primary-witness-cut", faults._primary, faults.Witness),
-        ["standby-witness-cut"] = faults => faults.CutAsync("standby-witness-cut", faults._standby, faults.Witness),
-        ["primary-cut-off"] = faults => faults.CutAsync("primary-cut-off", faults._primary, faults._standby, faults.Witness),
-        ["primary-paused"] = faults => faults.DuringAsync("primary-paused", faults._primary.PauseAsync),
-        ["survivor-dies"] = faults => faults.SurvivorDiesAsync(),
-        ["disk-lost"] = faults => faults.DiskLostAsync(),
-        ["certificate"] = faults => faults.CertificateAsync(),
-    };
+    public static IReadOnlyDictionary<string, Func<MirrorFaults, Task>> All { get; } =
+        new Dictionary<string, Func<MirrorFaults, Task>>
+        {
+            ["primary-dies"] = faults => faults.DiesAsync("primary-dies", faults._primary),
+            ["standby-lags"] = faults => faults.StandbyLagsAsync(),
+            ["failback"] = faults => faults.FailbackAsync(),
+            ["standby-dies"] = faults => faults.DiesAsync("standby-dies", faults._standby),
+            ["witness-dies"] = faults =>
+                faults.DuringAsync("witness-dies", () => PowerCutAsync(faults.Witness), s_watched),
+            ["servers-cut"] = faults => faults.CutAsync("servers-cut", faults._primary, faults._standby),
+            ["primary-witness-cut"] = faults => faults.CutAsync("primary-witness-cut", faults._primary, faults.Witness),
+            ["standby-witness-cut"] = faults => faults.CutAsync("standby-witness-cut", faults._standby, faults.Witness),
+            ["primary-cut-off"] = faults =>
+                faults.CutAsync("primary-cut-off", faults._primary, faults._standby, faults.Witness),
+            ["primary-paused"] = faults => faults.DuringAsync("primary-paused", faults._primary.PauseAsync),
+            ["survivor-dies"] = faults => faults.SurvivorDiesAsync(),
+            ["disk-lost"] = faults => faults.DiskLostAsync(),
+            ["certificate"] = faults => faults.CertificateAsync(),
+        };
 
     private MirrorMachine Witness => site.Witness;
 
@@ -50,12 +53,15 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
 
     private static void ExpectIn(string output, string text)
     {
-        if (!output.Contains(text, StringComparison.Ordinal)) throw new InvalidOperationException($"'{text}' is not in: {output}");
+        if (!output.Contains(text, StringComparison.Ordinal))
+            throw new InvalidOperationException($"'{text}' is not in: {output}");
     }
 
-    private static Task<string> SqlAsync(MirrorMachine server, params string[] statements) => server.RunAsync(
-        "cd /; setpriv --reuid=postgres --regid=postgres --clear-groups /etc/actorcluster/patroni/bin/psql -h /run/actorcluster-postgres "
-        + $"-qAt -v ON_ERROR_STOP=1 {string.Join(' ', statements.Select(statement => $"-c \"{statement}\""))}");
+    private static Task<string> SqlAsync(MirrorMachine server, params string[] statements) =>
+        server.RunAsync(
+            "cd /; setpriv --reuid=postgres --regid=postgres --clear-groups /etc/actorcluster/patroni/bin/psql -h /run/actorcluster-postgres "
+                + $"-qAt -v ON_ERROR_STOP=1 {string.Join(' ', statements.Select(statement => $"-c \"{statement}\""))}"
+        );
 
     private static async Task ExpectStateAsync(MirrorMachine server, string state)
     {
@@ -84,16 +90,22 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
         {
             await _standby.RunAsync($"{Receiver} STOP");
             await SqlAsync(
-                _primary, "SET synchronous_commit = local", "SELECT pg_logical_emit_message(true, chr(120), repeat(chr(120), 70000000))");
+                _primary,
+                "SET synchronous_commit = local",
+                "SELECT pg_logical_emit_message(true, chr(120), repeat(chr(120), 70000000))"
+            );
             await Task.Delay(TimeSpan.FromSeconds(2)); // Patroni publishes the primary's position once a second.
             var lag = await SqlAsync(
-                _primary, "SELECT pg_current_wal_lsn() - flush_lsn FROM pg_stat_replication WHERE sync_priority > 0");
+                _primary,
+                "SELECT pg_current_wal_lsn() - flush_lsn FROM pg_stat_replication WHERE sync_priority > 0"
+            );
             if (!long.TryParse(lag, CultureInfo.InvariantCulture, out var behind) || behind < BehindMin)
                 throw new InvalidOperationException($"The synchronous standby is '{lag}' bytes behind.");
             await _primary.PowerOffAsync();
             await _standby.RunAsync($"{Receiver} CONT");
         });
-        if (!await MirrorSite.IsPrimaryAsync(_standby)) throw new InvalidOperationException($"{_standby.Name} was not promoted.");
+        if (!await MirrorSite.IsPrimaryAsync(_standby))
+            throw new InvalidOperationException($"{_standby.Name} was not promoted.");
         await HealAsync("server-returns", _primary.PowerOnAsync);
         await SqlAsync(_primary, "ALTER SYSTEM RESET wal_sender_timeout", "SELECT pg_reload_conf()");
     }
@@ -117,13 +129,23 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
 
     private async Task FailbackAsync()
     {
-        await HealAsync("failback", () => _standby.RunAsync($"{MirrorSite.Patronictl} switchover --candidate {_standby.Name} --force"));
-        if (!await MirrorSite.IsPrimaryAsync(_standby)) throw new InvalidOperationException($"{_standby.Name} has not become the primary.");
+        await HealAsync("failback", () =>
+            _standby.RunAsync($"{MirrorSite.Patronictl} switchover --candidate {_standby.Name} --force")
+        );
+        if (!await MirrorSite.IsPrimaryAsync(_standby))
+            throw new InvalidOperationException($"{_standby.Name} has not become the primary.");
     }
 
-    private Task CutAsync(string kind, MirrorMachine one, params MirrorMachine[] others) => DuringAsync(
-        kind,
-        () => site.Network.CutAsync(one.Index, new(Traffic.Links, Way.Both, Peers: [.. others.Select(other => other.Index)])), s_watched);
+    private Task CutAsync(string kind, MirrorMachine one, params MirrorMachine[] others) =>
+        DuringAsync(
+            kind,
+            () =>
+                site.Network.CutAsync(
+                    one.Index,
+                    new(Traffic.Links, Way.Both, Peers: [.. others.Select(other => other.Index)])
+                ),
+            s_watched
+        );
 
     private async Task DuringAsync(string kind, Func<Task<Func<Task>>> inject, TimeSpan lasts = default)
     {
@@ -158,16 +180,18 @@ internal sealed class MirrorFaults(MirrorSite site, Crowd crowd, Action<string, 
             ExpectIn(await _primary.InstallAsync("2>&1 || true"), "install.sh --replace");
 
             // As the installer of 0.3.0 left it, whose etcd was turned away.
-            await _primary.RunAsync($"mkdir -p /var/lib/actorcluster-etcd/member/snap; sh {_primary.Files}/install.sh --replace");
+            await _primary.RunAsync(
+                $"mkdir -p /var/lib/actorcluster-etcd/member/snap; sh {_primary.Files}/install.sh --replace"
+            );
             await MirrorSite.StartNodeAsync(_primary);
         });
     }
 
     private Task HealAsync(string step, Func<Task> heal) => MeasureAsync(step, async () =>
-    {
-        await heal();
-        await site.WholeAsync();
-    });
+        {
+            await heal();
+            await site.WholeAsync();
+        });
 
     private async Task MeasureAsync(string step, Func<Task> act)
     {

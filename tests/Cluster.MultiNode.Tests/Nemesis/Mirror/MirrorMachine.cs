@@ -30,7 +30,9 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
     /// <summary>Gives it an empty disk, and runs its installer. Returns what that printed.</summary>
     public async Task<string> InstallAsync(string flags = "")
     {
-        await Shell.RunAsync($"rm -rf {_disk}; mkdir -p {_disk}/lib; cp -a /etc {_disk}/etc; mkdir -p {_disk}/etc/systemd/system");
+        await Shell.RunAsync(
+            $"rm -rf {_disk}; mkdir -p {_disk}/lib; cp -a /etc {_disk}/etc; mkdir -p {_disk}/etc/systemd/system"
+        );
         await PowerOnAsync();
         return await RunAsync($"sh {Files}/install.sh {flags}");
     }
@@ -39,9 +41,9 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
 
     public async Task PowerOnAsync()
     {
-        if (_plugIn is not null) await _plugIn();
-        var setup =
-            $"""
+        if (_plugIn is not null)
+            await _plugIn();
+        var setup = $"""
             mount -t tmpfs tmpfs /run; mkdir /run/bin /run/opt /run/sample
             install {Path.Combine(AppContext.BaseDirectory, "systemctl")} /run/bin
             mount --bind {AppContext.BaseDirectory} /run/sample; mount --rbind /opt /run/opt; mount -t tmpfs -o mode=755 tmpfs /opt
@@ -49,12 +51,31 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
             mount --bind {_disk}/etc /etc; mount --bind {_disk}/lib /var/lib; mount -t tmpfs tmpfs /dev/shm
             echo on; while :; do sleep 1000; done
             """;
-        string[] command = [.. network[index].Within, "unshare", "--pid", "--mount", "--ipc", "--fork", "--kill-child", "--mount-proc",
-            "sh", "-ec", setup];
+        string[] command =
+        [
+            .. network[index].Within,
+            "unshare",
+            "--pid",
+            "--mount",
+            "--ipc",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-ec",
+            setup,
+        ];
         _power = Process.Start(
-            new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+            new ProcessStartInfo(command[0], command[1..])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         if (await _power.StandardOutput.ReadLineAsync() is null)
-            throw new InvalidOperationException($"{name} has not started: {await _power.StandardError.ReadToEndAsync()}");
+            throw new InvalidOperationException(
+                $"{name} has not started: {await _power.StandardError.ReadToEndAsync()}"
+            );
         _init = await Shell.RunAsync($"pgrep -P {_power.Id}");
         await RunAsync("systemctl boot");
     }
@@ -63,7 +84,9 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
     public async Task PowerOffAsync()
     {
         _plugIn = await network.LinkDownAsync(index);
-        await Shell.RunAsync($"kill -KILL {_init}; {Within} ip address del {MirrorSite.Address}/32 dev eth0 2>/dev/null || true");
+        await Shell.RunAsync(
+            $"kill -KILL {_init}; {Within} ip address del {MirrorSite.Address}/32 dev eth0 2>/dev/null || true"
+        );
         await _power!.WaitForExitAsync();
         _power.Dispose();
     }
@@ -81,11 +104,13 @@ internal sealed class MirrorMachine(int index, string name, string folder, Nemes
     }
 
     /// <summary>Runs a command there as root, with the environment of a service. Returns what it printed.</summary>
-    public Task<string> RunAsync(string command) => Shell.RunAsync(
-        $"""
-        nsenter -t {_init} -m -n -p -i env -i PATH=/run/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 LOGS={_logs} \
-          DOTNET={Environment.ProcessPath} bash -ec '{command}'
-        """);
+    public Task<string> RunAsync(string command) =>
+        Shell.RunAsync(
+            $"""
+            nsenter -t {_init} -m -n -p -i env -i PATH=/run/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 LOGS={_logs} \
+              DOTNET={Environment.ProcessPath} bash -ec '{command}'
+            """
+        );
 
     public async Task<bool> IsReadyAsync() =>
         (await Shell.TryAsync($"{Within} curl -fsm 2 --noproxy '*' http://127.0.0.1:8080/health/ready")).Code == 0;

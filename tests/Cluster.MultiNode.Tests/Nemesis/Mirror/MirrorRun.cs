@@ -16,13 +16,19 @@ internal static class MirrorRun
     {
         var kinds = options.Only.Count > 0 ? options.Only : [.. MirrorFaults.All.Keys];
         if (kinds.Except(MirrorFaults.All.Keys).FirstOrDefault() is { } unknown)
-            throw new CouldNotRunException($"--only names '{unknown}'; a mirror has {string.Join(", ", MirrorFaults.All.Keys)}.");
+            throw new CouldNotRunException(
+                $"--only names '{unknown}'; a mirror has {string.Join(", ", MirrorFaults.All.Keys)}."
+            );
         var watch = Stopwatch.StartNew();
         using var feed = new FeedWitness();
         var site = new MirrorSite(folder, network);
         await site.BuildAsync();
         await using var crowd = await Crowd.GatherAsync(
-            [new($"https://{MirrorSite.Address}")], options.Users, options.Pause, isImpatient: false);
+            [new($"https://{MirrorSite.Address}")],
+            options.Users,
+            options.Pause,
+            isImpatient: false
+        );
 
         SortedDictionary<string, List<long>> waits = new(StringComparer.Ordinal);
         var faults = new MirrorFaults(site, crowd, (step, wait) =>
@@ -30,7 +36,8 @@ internal static class MirrorRun
             waits.TryAdd(step, []);
             waits[step].Add((long)wait.TotalMilliseconds);
             Console.Error.WriteLine(
-                $"nemesis: {watch.Elapsed.TotalSeconds,6:0.0} s  {step}: the longest wait was {wait.TotalMilliseconds:0} ms");
+                $"nemesis: {watch.Elapsed.TotalSeconds, 6:0.0} s  {step}: the longest wait was {wait.TotalMilliseconds:0} ms"
+            );
         });
         List<string> findings = [];
         List<string> done = [];
@@ -47,7 +54,8 @@ internal static class MirrorRun
             throw new CouldNotRunException($"{done[^1]}: {cause.Message}");
         }
 
-        if (!await crowd.StopTalkingAsync(s_settles)) findings.Add($"Commands were not answered at the end: {crowd.Describe(0)}");
+        if (!await crowd.StopTalkingAsync(s_settles))
+            findings.Add($"Commands were not answered at the end: {crowd.Describe(0)}");
         await using var store = await site.OpenAsync();
         if (!await crowd.ReachAsync(JournalReader.ReadHeads(store), s_settles))
             findings.Add("Somebody was not delivered all there is at the end.");

@@ -15,9 +15,11 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
 
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(120);
 
-    private static readonly string s_tool = $"$DOTNET /opt/actorcluster/{Path.GetFileName(typeof(Tool).Assembly.Location)}";
+    private static readonly string s_tool =
+        $"$DOTNET /opt/actorcluster/{Path.GetFileName(typeof(Tool).Assembly.Location)}";
 
-    public IReadOnlyList<MirrorMachine> Servers { get; } = [new(0, "server1", folder, network), new(1, "server2", folder, network)];
+    public IReadOnlyList<MirrorMachine> Servers { get; } =
+    [new(0, "server1", folder, network), new(1, "server2", folder, network)];
 
     public MirrorMachine Witness { get; } = new(2, "witness", folder, network);
 
@@ -30,22 +32,34 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
     {
         string[] words =
         [
-            "mirror", Path.Combine(folder, "mirror"), "--servers", $"{Servers[0].Address},{Servers[1].Address}",
-            "--witness", Witness.Address, "--address", Address,
+            "mirror",
+            Path.Combine(folder, "mirror"),
+            "--servers",
+            $"{Servers[0].Address},{Servers[1].Address}",
+            "--witness",
+            Witness.Address,
+            "--address",
+            Address,
         ];
         if (await Tool.RunAsync(words, TextWriter.Null, Console.Error) != 0)
             throw new InvalidOperationException("The tool wrote no files.");
         await Witness.InstallAsync();
-        foreach (var server in Servers) await server.InstallAsync();
+        foreach (var server in Servers)
+            await server.InstallAsync();
         await Await.UntilAsync("Patroni lists a synchronous standby", Limit, IsMirroredAsync, ListAsync);
-        foreach (var server in Servers) await StartNodeAsync(server);
+        foreach (var server in Servers)
+            await StartNodeAsync(server);
         await WholeAsync();
     }
 
     public static async Task StartNodeAsync(MirrorMachine server)
     {
-        var settings = string.Join(' ', FeedWitness.Settings.Select(setting => setting[2..].Split('=', 2))
-            .Select(pair => $"{pair[0].Replace(":", "__", StringComparison.Ordinal)}=\\\"{pair[1]}\\\""));
+        var settings = string.Join(
+            ' ',
+            FeedWitness
+                .Settings.Select(setting => setting[2..].Split('=', 2))
+                .Select(pair => $"{pair[0].Replace(":", "__", StringComparison.Ordinal)}=\\\"{pair[1]}\\\"")
+        );
         await server.RunAsync($"echo \"{settings}\" >/etc/actorcluster/cluster.env");
         await server.StartNodeAsync();
     }
@@ -54,8 +68,11 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
     public async Task<(MirrorMachine Primary, MirrorMachine Standby)> WholeAsync()
     {
         await Await.UntilAsync(
-            "both nodes are ready, and Patroni lists a synchronous standby", Limit,
-            async () => await Servers[0].IsReadyAsync() && await Servers[1].IsReadyAsync() && await IsMirroredAsync(), ListAsync);
+            "both nodes are ready, and Patroni lists a synchronous standby",
+            Limit,
+            async () => await Servers[0].IsReadyAsync() && await Servers[1].IsReadyAsync() && await IsMirroredAsync(),
+            ListAsync
+        );
         var primary = await IsPrimaryAsync(Servers[0]) ? 0 : 1;
         return (Servers[primary], Servers[1 - primary]);
     }
@@ -64,7 +81,9 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
 
     /// <summary>What <c>actorcluster status</c> says on a server.</summary>
     public static async Task<JsonNode> StatusAsync(MirrorMachine server) =>
-        JsonNode.Parse(await server.RunAsync($"set -a; . /etc/actorcluster/{server.Name}.env; {s_tool} status --json"))!;
+        JsonNode.Parse(
+            await server.RunAsync($"set -a; . /etc/actorcluster/{server.Name}.env; {s_tool} status --json")
+        )!;
 
     /// <summary>On the primary, which is first told to admit this host.</summary>
     public async Task<NpgsqlConnection> OpenAsync()
@@ -72,8 +91,11 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
         var (primary, _) = await WholeAsync();
         await primary.RunAsync(
             $"echo host all actorcluster {NemesisNetwork.OwnAddress}/32 scram-sha-256 >>/var/lib/actorcluster-postgres/data/pg_hba.conf; "
-            + "kill -HUP $(head -n 1 /var/lib/actorcluster-postgres/data/postmaster.pid)");
-        var text = new NpgsqlConnectionStringBuilder(await File.ReadAllTextAsync(Path.Combine(folder, "mirror", primary.Name, "postgres")))
+                + "kill -HUP $(head -n 1 /var/lib/actorcluster-postgres/data/postmaster.pid)"
+        );
+        var text = new NpgsqlConnectionStringBuilder(
+            await File.ReadAllTextAsync(Path.Combine(folder, "mirror", primary.Name, "postgres"))
+        )
         {
             Host = primary.Address,
             RootCertificate = AuthorityIn(folder),
@@ -86,9 +108,11 @@ internal sealed class MirrorSite(string folder, NemesisNetwork network)
     }
 
     /// <summary>Its health routes, which answer 200 or 503. Unlike patronictl, curl costs next to no CPU.</summary>
-    private static async Task<bool> AskPatroniAsync(MirrorMachine server, string role) => await server.RunAsync(
-        "cd /etc/actorcluster; curl -sm 2 -o /dev/null -w %{http_code} --cacert ca.crt --cert host.crt --key etcd/host.key "
-        + $"https://{server.Address}:8008/{role} || true") == "200";
+    private static async Task<bool> AskPatroniAsync(MirrorMachine server, string role) =>
+        await server.RunAsync(
+            "cd /etc/actorcluster; curl -sm 2 -o /dev/null -w %{http_code} --cacert ca.crt --cert host.crt --key etcd/host.key "
+                + $"https://{server.Address}:8008/{role} || true"
+        ) == "200";
 
     private async Task<bool> IsMirroredAsync()
     {

@@ -18,24 +18,47 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife life, RelayPorts?
     public FeedStream? Find(MediaStream stream, long origin) =>
         _relays.Find(relay => relay.Origin == origin && relay.Source.Stream == stream)?.Stream;
 
-    public IEnumerable<FeedStream> AllOf(MediaStream stream) => _relays.Where(relay => relay.Source.Stream == stream).Select(relay => relay.Stream);
+    public IEnumerable<FeedStream> AllOf(MediaStream stream) =>
+        _relays.Where(relay => relay.Source.Stream == stream).Select(relay => relay.Stream);
 
-    public bool IsSimulcast(FeedStream stream) => _relays.Exists(relay => relay.Stream == stream && relay.Source.Format.IsSimulcast);
+    public bool IsSimulcast(FeedStream stream) =>
+        _relays.Exists(relay => relay.Stream == stream && relay.Source.Format.IsSimulcast);
 
     /// <inheritdoc cref="IRelayServer.ReceiveAsync" />
-    public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(long origin, IReadOnlyList<RelaySource> sources, CancellationToken cancel)
+    public async Task<IReadOnlyList<RelayTarget>> ReceiveAsync(
+        long origin,
+        IReadOnlyList<RelaySource> sources,
+        CancellationToken cancel
+    )
     {
-        var endpoint = ports?.Endpoint ?? throw new MediaException(MediaFailure.Refused, "This node has no relays (Cluster:Media:RelayAddress).");
+        var endpoint = ports?.Endpoint
+            ?? throw new MediaException(MediaFailure.Refused, "This node has no relays (Cluster:Media:RelayAddress).");
         await _turn.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
             room.CheckOpen();
             _relays = _relays.RemoveAll(relay => relay.Origin == origin && !sources.Contains(relay.Source));
-            foreach (var some in sources.Except(From(origin).Select(relay => relay.Source)).Chunk(RemotePublisher.StreamsMax).ToList())
+            foreach (
+                var some in sources
+                    .Except(From(origin).Select(relay => relay.Source))
+                    .Chunk(RemotePublisher.StreamsMax)
+                    .ToList()
+            )
                 await AddAsync(origin, some, cancel).ConfigureAwait(false);
             await RetireAsync(endpoint, cancel).ConfigureAwait(false);
-            foreach (var publisher in _publishers) endpoint.Listen(publisher.RtcpPort, ssrc => AskForKeyFrame(publisher, ssrc));
-            return [.. From(origin).Select(relay => new RelayTarget(relay.Source.Id, $"{ports.Address}", relay.Publisher.Port, endpoint.Own.Port, relay.Ssrc))];
+            foreach (var publisher in _publishers)
+                endpoint.Listen(publisher.RtcpPort, ssrc => AskForKeyFrame(publisher, ssrc));
+            return
+            [
+                .. From(origin)
+                    .Select(relay => new RelayTarget(
+                        relay.Source.Id,
+                        $"{ports.Address}",
+                        relay.Publisher.Port,
+                        endpoint.Own.Port,
+                        relay.Ssrc
+                    )),
+            ];
         }
         finally
         {
@@ -53,7 +76,8 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife life, RelayPorts?
     /// <summary>The room is over.</summary>
     public void Forget()
     {
-        foreach (var publisher in _publishers) ports?.Endpoint?.StopListening(publisher.RtcpPort);
+        foreach (var publisher in _publishers)
+            ports?.Endpoint?.StopListening(publisher.RtcpPort);
     }
 
     private IEnumerable<Relay> From(long origin) => _relays.Where(relay => relay.Origin == origin);
@@ -73,15 +97,24 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife life, RelayPorts?
 
         // After a failure nobody knows which streams it has, so the next call begins another publisher.
         _next = RemotePublisher.StreamsMax;
-        if (isNew) _publishers = _publishers.Add(publisher);
-        var request = isNew ? room.Plugin.AddRemote(publisher, $"{ports!.Address}", streams) : room.Plugin.ExtendRemote(publisher, streams);
+        if (isNew)
+            _publishers = _publishers.Add(publisher);
+        var request = isNew
+            ? room.Plugin.AddRemote(publisher, $"{ports!.Address}", streams)
+            : room.Plugin.ExtendRemote(publisher, streams);
         var answer = await life.AdministerAsync(request, cancel).ConfigureAwait(false);
         if (isNew && answer.Error != 0)
-            throw new MediaException(MediaFailure.Refused, $"Janus cannot receive relays, which need version 1.1 or newer: {answer.Reason}");
+            throw new MediaException(
+                MediaFailure.Refused,
+                $"Janus cannot receive relays, which need version 1.1 or newer: {answer.Reason}"
+            );
         answer.OrThrow();
 
         // A thread of Janus enters it into the room after the answer.
-        while (isNew && !(await RoomRemoval.ListAsync(life, room.Plugin, cancel).ConfigureAwait(false)).Contains(publisher.Feed))
+        while (
+            isNew
+            && !(await RoomRemoval.ListAsync(life, room.Plugin, cancel).ConfigureAwait(false)).Contains(publisher.Feed)
+        )
             await Task.Delay(s_poll, cancel).ConfigureAwait(false);
         _next = first + sources.Length;
         _relays = _relays.AddRange(streams.Select(stream => new Relay(origin, stream.Source, publisher, stream.Index)));
@@ -92,7 +125,8 @@ internal sealed class IncomingRelays(JanusRoom room, JanusLife life, RelayPorts?
     {
         foreach (var publisher in _publishers.SkipLast(1))
         {
-            if (_relays.Exists(relay => relay.Publisher == publisher) || room.People.Receive(publisher.Feed)) continue;
+            if (_relays.Exists(relay => relay.Publisher == publisher) || room.People.Receive(publisher.Feed))
+                continue;
             await life.AdministerAsync(room.Plugin.RemoveRemote(publisher.Feed), cancel).ConfigureAwait(false);
             endpoint.StopListening(publisher.RtcpPort);
             _publishers = _publishers.Remove(publisher);

@@ -15,12 +15,14 @@ internal sealed class RelayEndpoint : IDisposable
     /// <summary>So many rounds of probes, over at least so long, must be lost. A pause of this process loses none.</summary>
     private const int LostRoundsMax = 3;
     private const int ProbesPerRound = 3;
-    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5), s_roundEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5),
+        s_roundEvery = TimeSpan.FromMilliseconds(500);
 
     /// <summary>A path that was not probed for so long is judged from the start.</summary>
     private static readonly TimeSpan s_forgottenAfter = TimeSpan.FromSeconds(10);
 
-    private static readonly byte[] s_probe = [.. "actorcluster?"u8], s_echo = [.. "actorcluster!"u8];
+    private static readonly byte[] s_probe = [.. "actorcluster?"u8],
+        s_echo = [.. "actorcluster!"u8];
 
     /// <summary>An RTP header without content, from which Janus learns where to send RTCP.</summary>
     private static readonly byte[] s_emptyRtp = [0x80, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0];
@@ -63,12 +65,15 @@ internal sealed class RelayEndpoint : IDisposable
         var now = _time.GetElapsedTime(0);
         lock (_paths)
         {
-            foreach (var (old, _) in _paths.Where(path => now - path.Value.ProbedAt > s_forgottenAfter).ToList()) _paths.Remove(old);
+            foreach (var (old, _) in _paths.Where(path => now - path.Value.ProbedAt > s_forgottenAfter).ToList())
+                _paths.Remove(old);
             var path = _paths.GetValueOrDefault(other);
             var reaches = path.LostRounds < LostRoundsMax || now - path.SilentSince < s_silenceMax;
-            if (_paths.ContainsKey(other) && now - path.ProbedAt < s_roundEvery) return reaches;
+            if (_paths.ContainsKey(other) && now - path.ProbedAt < s_roundEvery)
+                return reaches;
             _paths[other] = new Path(now, path.LostRounds == 0 ? now : path.SilentSince, path.LostRounds + 1);
-            for (var i = 0; i < ProbesPerRound; i++) Send(s_probe, other);
+            for (var i = 0; i < ProbesPerRound; i++)
+                Send(s_probe, other);
             return reaches;
         }
     }
@@ -131,7 +136,8 @@ internal sealed class RelayEndpoint : IDisposable
         {
             lock (_paths)
             {
-                if (_paths.TryGetValue(from, out var path)) _paths[from] = path with { LostRounds = 0 };
+                if (_paths.TryGetValue(from, out var path))
+                    _paths[from] = path with { LostRounds = 0 };
             }
         }
         else if (from.Address.Equals(Own.Address) && LostPictureOf(packet) is { } ssrc)

@@ -36,7 +36,8 @@ internal sealed class RelayPorts : IDisposable
     {
         get
         {
-            lock (_lock) return _isDisposed ? null : _endpoint ??= TryOpen();
+            lock (_lock)
+                return _isDisposed ? null : _endpoint ??= TryOpen();
         }
     }
 
@@ -63,7 +64,8 @@ internal sealed class RelayPorts : IDisposable
             {
                 var port = _first + 1 + (2 * _next);
                 _next = (_next + 1) % _pairs;
-                if (!IsFree(port) || !IsFree(port + 1)) continue;
+                if (!IsFree(port) || !IsFree(port + 1))
+                    continue;
                 _used.Add(port);
                 return port;
             }
@@ -74,7 +76,8 @@ internal sealed class RelayPorts : IDisposable
     /// <summary>Janus has exited. A port that is open now belongs to another program.</summary>
     public void Forget()
     {
-        lock (_lock) _used.Clear();
+        lock (_lock)
+            _used.Clear();
     }
 
     public void Dispose()
@@ -108,7 +111,8 @@ internal sealed class RelayPorts : IDisposable
         }
         catch (SocketException cause)
         {
-            if (!_hasFailed) _log.NoRelays(own, cause.Message);
+            if (!_hasFailed)
+                _log.NoRelays(own, cause.Message);
             _hasFailed = true;
             return null;
         }

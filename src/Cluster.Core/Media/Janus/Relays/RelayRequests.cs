@@ -11,54 +11,88 @@ internal static class RelayRequests
 {
     extension(VideoRoom room)
     {
-        public JsonObject AddRemote(RemotePublisher publisher, string address, IEnumerable<(int Index, RelaySource Source)> streams) =>
-            room.Administer("add_remote_publisher", new()
-            {
-                ["id"] = publisher.Feed,
-                ["iface"] = address,
-                ["port"] = publisher.Port,
-                ["rtcp_port"] = publisher.RtcpPort,
-                ["streams"] = Describe(publisher, streams),
-            });
+        public JsonObject AddRemote(
+            RemotePublisher publisher,
+            string address,
+            IEnumerable<(int Index, RelaySource Source)> streams
+        ) =>
+            room.Administer(
+                "add_remote_publisher",
+                new()
+                {
+                    ["id"] = publisher.Feed,
+                    ["iface"] = address,
+                    ["port"] = publisher.Port,
+                    ["rtcp_port"] = publisher.RtcpPort,
+                    ["streams"] = Describe(publisher, streams),
+                }
+            );
 
-        public JsonObject ExtendRemote(RemotePublisher publisher, IEnumerable<(int Index, RelaySource Source)> streams) =>
-            room.Administer("update_remote_publisher", new() { ["id"] = publisher.Feed, ["streams"] = Describe(publisher, streams) });
+        public JsonObject ExtendRemote(
+            RemotePublisher publisher,
+            IEnumerable<(int Index, RelaySource Source)> streams
+        ) =>
+            room.Administer(
+                "update_remote_publisher",
+                new() { ["id"] = publisher.Feed, ["streams"] = Describe(publisher, streams) }
+            );
 
-        public JsonObject RemoveRemote(string feed) => room.Administer("remove_remote_publisher", new() { ["id"] = feed });
+        public JsonObject RemoveRemote(string feed) =>
+            room.Administer("remove_remote_publisher", new() { ["id"] = feed });
 
         public JsonObject ListForwarders() => room.Administer("listforwarders", []);
 
         public JsonObject Forward(Forwarding wanted)
         {
             var (source, target, sizes) = wanted;
-            var stream = new JsonObject { ["mid"] = source.Mid, ["port"] = target.Port, ["ssrc"] = target.Ssrc };
+            var stream = new JsonObject
+            {
+                ["mid"] = source.Mid,
+                ["port"] = target.Port,
+                ["ssrc"] = target.Ssrc,
+            };
             for (var size = 2u; size <= sizes; size++)
             {
                 stream[$"port_{size}"] = target.Port;
                 stream[$"ssrc_{size}"] = target.Ssrc + size - 1;
             }
-            return room.Administer("rtp_forward", new() { ["publisher_id"] = source.Feed, ["host"] = target.Address, ["streams"] = new JsonArray(stream) });
+            return room.Administer(
+                "rtp_forward",
+                new()
+                {
+                    ["publisher_id"] = source.Feed,
+                    ["host"] = target.Address,
+                    ["streams"] = new JsonArray(stream),
+                }
+            );
         }
 
-        public JsonObject StopForwarder(string feed, long id) => room.Administer("stop_rtp_forward", new() { ["publisher_id"] = feed, ["stream_id"] = id });
+        public JsonObject StopForwarder(string feed, long id) =>
+            room.Administer("stop_rtp_forward", new() { ["publisher_id"] = feed, ["stream_id"] = id });
     }
 
     /// <summary>A room has Janus's default codecs, Opus and VP8.</summary>
-    private static JsonArray Describe(RemotePublisher publisher, IEnumerable<(int Index, RelaySource Source)> streams) => new([.. streams.Select(stream =>
-    {
-        var (index, (what, _, format)) = stream;
-        var isAudio = what.Kind == MediaKind.Audio;
-        return new JsonObject
-        {
-            ["mindex"] = index,
-            ["mid"] = publisher.StreamAt(index).Mid,
-            ["description"] = RemotePublisher.Describe(what),
-            ["type"] = isAudio ? "audio" : "video",
-            ["codec"] = isAudio ? "opus" : "vp8",
-            ["fec"] = isAudio,
-            ["simulcast"] = format.IsSimulcast,
-            ["audiolevel_ext_id"] = format.AudioLevelId,
-            ["videoorient_ext_id"] = format.OrientationId,
-        };
-    })]);
+    private static JsonArray Describe(
+        RemotePublisher publisher,
+        IEnumerable<(int Index, RelaySource Source)> streams
+    ) =>
+        new([
+            .. streams.Select(stream =>
+            {
+                var (index, (what, _, format)) = stream;
+                var isAudio = what.Kind == MediaKind.Audio;
+                return new JsonObject
+                {
+                    ["mindex"] = index,
+                    ["mid"] = publisher.StreamAt(index).Mid,
+                    ["description"] = RemotePublisher.Describe(what),
+                    ["type"] = isAudio ? "audio" : "video",
+                    ["codec"] = isAudio ? "opus" : "vp8",
+                    ["fec"] = isAudio,
+                    ["simulcast"] = format.IsSimulcast,
+                    ["audiolevel_ext_id"] = format.AudioLevelId,
+                    ["videoorient_ext_id"] = format.OrientationId,
+                };
+            }),
+        ]);
 }

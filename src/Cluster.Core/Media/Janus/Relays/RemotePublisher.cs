@@ -15,13 +15,15 @@ internal sealed record RemotePublisher(int Port)
 
     /// <summary>No feed of a participant begins so and lacks a second <c>#</c>.</summary>
     private const string Prefix = "#relay";
-    private const uint FirstSsrc = 1_000, SsrcStep = 10;
+    private const uint FirstSsrc = 1_000,
+        SsrcStep = 10;
 
     public string Feed => string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Port}");
 
     public int RtcpPort => Port + 1;
 
-    public static bool Is(string feed) => feed.StartsWith(Prefix, StringComparison.Ordinal) && feed.LastIndexOf('#') == 0;
+    public static bool Is(string feed) =>
+        feed.StartsWith(Prefix, StringComparison.Ordinal) && feed.LastIndexOf('#') == 0;
 
     public static uint SsrcOf(int index) => FirstSsrc + (SsrcStep * (uint)index);
 
@@ -29,7 +31,9 @@ internal sealed record RemotePublisher(int Port)
     public static string Describe(MediaStream stream) => $"{stream.Kind} {stream.Person}";
 
     public static MediaStream? StreamOf(string? description) =>
-        description?.Split(' ', 2) is [var name, var person] && RoomFeeds.TryReadKind(name, out var kind) ? new MediaStream(person, kind) : null;
+        description?.Split(' ', 2) is [var name, var person] && RoomFeeds.TryReadKind(name, out var kind)
+            ? new MediaStream(person, kind)
+            : null;
 
     public FeedStream StreamAt(int index) => new(Feed, index.ToString(CultureInfo.InvariantCulture));
 }

@@ -13,8 +13,13 @@ internal sealed class Coverage
     /// <remarks><c>focus</c> only keeps frames back, which <see cref="RoomListTests"/> checks.</remarks>
     private static readonly string[] s_coveredElsewhere =
     [
-        "entityCommand", "entityState", "follow", "unfollow", "focus",
-        "POST /{kind}/{name}/files", "GET /{kind}/{name}/files/{file}", // They make the requests of attach and file; see ApiFileTests.
+        "entityCommand",
+        "entityState",
+        "follow",
+        "unfollow",
+        "focus",
+        "POST /{kind}/{name}/files",
+        "GET /{kind}/{name}/files/{file}", // They make the requests of attach and file; see ApiFileTests.
     ];
 
     private readonly ConcurrentDictionary<string, bool> _used = [];
@@ -26,7 +31,8 @@ internal sealed class Coverage
     public void Add(Call call)
     {
         _used[call.Name] = true;
-        if (call.Name == "do") _used[ActOf(call.Room is ConferenceModel, call.Act)] = true;
+        if (call.Name == "do")
+            _used[ActOf(call.Room is ConferenceModel, call.Act)] = true;
     }
 
     public void AddRoute(string method, string pattern) => _used[$"{method} {pattern}"] = true;
@@ -35,11 +41,15 @@ internal sealed class Coverage
         $"{act.ToLowerInvariant()} in a {(inConference ? "conference" : "room")}";
 
     private static IEnumerable<string> Offered() =>
-    [
-        .. typeof(CommandBindings).GetFields(BindingFlags.NonPublic | BindingFlags.Static)
-            .Select(field => field.GetValue(null)).OfType<IDictionary>().Single().Keys.Cast<string>(),
-        .. Enum.GetNames<RoomAct>().Select(act => ActOf(inConference: false, act)),
-        .. Enum.GetNames<ConferenceAct>().Select(act => ActOf(inConference: true, act)),
-        .. ClusterApiEndpoint.Routes(new ApiCommands()).Select(route => $"{route.Method} {route.Pattern}"),
-    ];
+        [
+            .. typeof(CommandBindings)
+                .GetFields(BindingFlags.NonPublic | BindingFlags.Static)
+                .Select(field => field.GetValue(null))
+                .OfType<IDictionary>()
+                .Single()
+                .Keys.Cast<string>(),
+            .. Enum.GetNames<RoomAct>().Select(act => ActOf(inConference: false, act)),
+            .. Enum.GetNames<ConferenceAct>().Select(act => ActOf(inConference: true, act)),
+            .. ClusterApiEndpoint.Routes(new ApiCommands()).Select(route => $"{route.Method} {route.Pattern}"),
+        ];
 }

@@ -24,7 +24,9 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
                 var missers = room.Stays.Keys.Where(user => Misses(room, message, user)).ToList();
                 _everDue.UnionWith(missers.Select(user => (message, user)));
                 var key = (message, offline);
-                _isAlwaysDue[key] = _isAlwaysDue.GetValueOrDefault(key, true) && missers.Contains(offline)
+                _isAlwaysDue[key] =
+                    _isAlwaysDue.GetValueOrDefault(key, true)
+                    && missers.Contains(offline)
                     && !world.HasBlocked(offline, message.User);
             }
         }
@@ -39,7 +41,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
     {
         foreach (var room in world.Rooms)
         {
-            while (feed.Of(room.Label).Take() is { } signal) Check(room, signal, erased);
+            while (feed.Of(room.Label).Take() is { } signal)
+                Check(room, signal, erased);
         }
     }
 
@@ -49,21 +52,25 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         {
             while (!findings.HasDiverged && Awaited(room, withMissed) is { } awaited)
             {
-                if (await feed.Of(room.Label).NextAsync() is { } signal) Check(room, signal);
-                else findings.Diverge(Violation.Missed, "feed", awaited);
+                if (await feed.Of(room.Label).NextAsync() is { } signal)
+                    Check(room, signal);
+                else
+                    findings.Diverge(Violation.Missed, "feed", awaited);
             }
         }
 
         Drain();
     }
 
-    private bool Misses(ChatModel room, Entry message, string user) => message.Seq > room.Stays[user].ReadTo
+    private bool Misses(ChatModel room, Entry message, string user) =>
+        message.Seq > room.Stays[user].ReadTo
         && (room is ConversationModel ? message.IsMessage && message.User != user : world.Mentions(message, user));
 
     private string? Awaited(RoomModel room, bool withMissed) =>
         _delivered.GetValueOrDefault(room) < room.Head ? $"{room.Label} #{_delivered.GetValueOrDefault(room) + 1}"
-        : withMissed && room.Log.Find(entry =>
-            _isAlwaysDue.GetValueOrDefault((entry, offline)) && !_told.Contains((entry, offline))) is { } missed
+        : withMissed
+        && room.Log.Find(entry => _isAlwaysDue.GetValueOrDefault((entry, offline)) && !_told.Contains((entry, offline)))
+            is { } missed
             ? $"{offline} has missed {room.Label} #{missed.Seq}"
         : null;
 
@@ -78,15 +85,23 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
 
         var subject = $"{room.Label} #{seq}";
         var content = entry.Of ?? entry;
-        var shown = new Facts().Allow(Facts.Shows(subject, [entry.Title, .. content.Content, .. content.FormerContent]));
-        if (entry is { IsMessage: true, LastEdit: null } && entry.User != erased) shown.Require(Facts.Shows(subject, entry.Content));
-        if (entry.Kind == "message" || (erased is not null && entry.Kind == Entry.Unknown)) shown.AllowAny($"{subject} has ");
-        if (entry.Emoji.Length > 0) shown.Require($"{subject} has {entry.Emoji} of {entry.User}");
+        var shown = new Facts().Allow(
+            Facts.Shows(subject, [entry.Title, .. content.Content, .. content.FormerContent])
+        );
+        if (entry is { IsMessage: true, LastEdit: null } && entry.User != erased)
+            shown.Require(Facts.Shows(subject, entry.Content));
+        if (entry.Kind == "message" || (erased is not null && entry.Kind == Entry.Unknown))
+            shown.AllowAny($"{subject} has ");
+        if (entry.Emoji.Length > 0)
+            shown.Require($"{subject} has {entry.Emoji} of {entry.User}");
 
         // A handler's entry has one kind for all that only conferences have.
         var kind = entry.Kind is "scheduled" or "waits" ? "did" : entry.Kind;
         findings.Compare(
-            "feed", shown.Add(room.Identity(new Entry(seq, kind, entry.User))), Observed.Item(room.Label, signal.Data));
+            "feed",
+            shown.Add(room.Identity(new Entry(seq, kind, entry.User))),
+            Observed.Item(room.Label, signal.Data)
+        );
         if ((string?)signal.Data["recipient"] is { } user)
         {
             _told.Add((entry, user));
@@ -96,7 +111,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
         }
 
         var delivered = _delivered.GetValueOrDefault(room);
-        if (seq > delivered + 1) findings.Diverge(Violation.Missed, "feed", $"a gap before {subject}");
+        if (seq > delivered + 1)
+            findings.Diverge(Violation.Missed, "feed", $"a gap before {subject}");
         _delivered[room] = Math.Max(delivered, seq);
     }
 }

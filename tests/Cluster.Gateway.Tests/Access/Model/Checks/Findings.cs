@@ -24,7 +24,8 @@ internal sealed partial record Finding(Violation Kind, string Where, string What
     /// <summary>The same for findings that differ only in names and numbers.</summary>
     public string Pattern => Particulars().Replace($"{Kind} in {Where}: {What.Split(" {")[0]}", "_");
 
-    public override string ToString() => $"{Kind} in {Where}: {What}\n    seed {Seed}:\n    {string.Join("\n    ", Trace)}";
+    public override string ToString() =>
+        $"{Kind} in {Where}: {What}\n    seed {Seed}:\n    {string.Join("\n    ", Trace)}";
 
     [GeneratedRegex(@"[\w,]*s\d+q( \(guest [\w-]+\))?|\d+|\p{Cs}+")]
     private static partial Regex Particulars();
@@ -41,7 +42,8 @@ internal sealed class Findings(int seed)
 
     public bool HasDiverged { get; private set; }
 
-    public void Add(Violation kind, string where, string what) => All.Add(new Finding(kind, where, what, seed, [.. Trace]));
+    public void Add(Violation kind, string where, string what) =>
+        All.Add(new Finding(kind, where, what, seed, [.. Trace]));
 
     public void Diverge(Violation kind, string where, string what)
     {
@@ -52,8 +54,10 @@ internal sealed class Findings(int seed)
     public void Compare(string where, Facts expected, IEnumerable<string> observed)
     {
         var seen = observed.ToList();
-        if (expected.ForbiddenIn(seen).FirstOrDefault() is { } forbidden) Add(Violation.Forbidden, where, forbidden);
-        if (expected.MissingFrom(seen).FirstOrDefault() is { } missed) Add(Violation.Missed, where, missed);
+        if (expected.ForbiddenIn(seen).FirstOrDefault() is { } forbidden)
+            Add(Violation.Forbidden, where, forbidden);
+        if (expected.MissingFrom(seen).FirstOrDefault() is { } missed)
+            Add(Violation.Missed, where, missed);
     }
 
     public void Compare(string where, Call call, Outcome expected, Answer answer)
@@ -62,8 +66,10 @@ internal sealed class Findings(int seed)
         {
             var kind = answer.IsAccepted ? Violation.Forbidden : Violation.Differing;
             var what = $"{answer.Code} in place of {expected.Code} {answer.Body.ToJsonString()}";
-            if (expected.Facts is null) Diverge(kind, where, what);
-            else Add(kind, where, what);
+            if (expected.Facts is null)
+                Diverge(kind, where, what);
+            else
+                Add(kind, where, what);
         }
         else if (expected.Seq is { } seq && seq != ((long?)answer.Body["seq"] ?? 0))
         {

@@ -13,7 +13,9 @@ internal static class Observed
         return (answer.IsAccepted ? call.Name : "") switch
         {
             "history" => Each(body, "items", item => Item(label, item)),
-            "search" or "mentions" or "pinnedMessages" => Each(body, "found", found => Item(labelOf(found), found["item"]!)),
+            "search" or "mentions" or "pinnedMessages" => Each(body, "found", found =>
+                Item(labelOf(found), found["item"]!)
+            ),
             "info" when body["admin"] is not null => Info(label, body).Append($"{label} is administered"),
             "info" => Info(label, body),
             "directory" => Each(body, "listed", room => Info(labelOf(room), room)),
@@ -44,9 +46,12 @@ internal static class Observed
 
     private static IEnumerable<string> Presence(JsonNode person)
     {
-        if ((bool)person["online"]!) yield return $"{person["user"]} is online";
-        if (person["seen"] is not null) yield return $"{person["user"]} was seen";
-        foreach (var fact in Shows($"{person["user"]}", person)) yield return fact;
+        if ((bool)person["online"]!)
+            yield return $"{person["user"]} is online";
+        if (person["seen"] is not null)
+            yield return $"{person["user"]} was seen";
+        foreach (var fact in Shows($"{person["user"]}", person))
+            yield return fact;
     }
 
     private static IEnumerable<string> Info(string label, JsonNode room) =>
@@ -55,12 +60,16 @@ internal static class Observed
     private static IEnumerable<string> Own(string label, JsonNode room)
     {
         yield return $"{label} as {room["role"] ?? "invited"}";
-        if ((long?)room["unread"] > 0) yield return $"{label} has unread {room["unread"]}";
-        if ((long?)room["mentions"] > 0) yield return $"{label} has mentions {room["mentions"]}";
-        foreach (var fact in Shows(label, room)) yield return fact;
+        if ((long?)room["unread"] > 0)
+            yield return $"{label} has unread {room["unread"]}";
+        if ((long?)room["mentions"] > 0)
+            yield return $"{label} has mentions {room["mentions"]}";
+        foreach (var fact in Shows(label, room))
+            yield return fact;
     }
 
-    private static IEnumerable<string> Shows(string subject, JsonNode json) => Facts.Shows(subject, json.ToJsonString());
+    private static IEnumerable<string> Shows(string subject, JsonNode json) =>
+        Facts.Shows(subject, json.ToJsonString());
 
     private static IEnumerable<string> Each(JsonNode json, string list, Func<JsonNode, IEnumerable<string>> read) =>
         json[list]?.AsArray().SelectMany(entry => read(entry!)) ?? [];

@@ -50,14 +50,17 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
     private string? EndCode => CutOff ?? Stay?.End?.Code;
 
     private Entry? Due =>
-        CutOff is null ? Room.From(_position + 1).FirstOrDefault(entry => !(entry.Seq > Stay?.End?.Seq) && !MayBeCounted(entry)) : null;
+        CutOff is null
+            ? Room.From(_position + 1).FirstOrDefault(entry => !(entry.Seq > Stay?.End?.Seq) && !MayBeCounted(entry))
+            : null;
 
     private string? Awaited =>
         AwaitsRewind ? "rewind"
         : Due is { } due ? $"#{due.Seq} {due.Kind}"
         : EndCode is { } code ? $"left {code}"
         : Room.From(Stay?.From ?? 1).FirstOrDefault(IsBehind) is { } open ? $"the text so far of #{open.Seq}"
-        : AwaitedTypist is null ? null : "typing";
+        : AwaitedTypist is null ? null
+        : "typing";
 
     /// <summary>Waits for all that is due.</summary>
     public async Task CatchUpAsync(Findings findings, TypingCheck typing)
@@ -65,9 +68,12 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
         while (!HasEnded && !findings.HasDiverged)
         {
             var awaited = Awaited;
-            if ((inbox.Take() ?? (awaited is null ? null : await inbox.NextAsync())) is { } signal) Check(signal, findings, typing);
-            else if (awaited is null) return;
-            else findings.Diverge(Violation.Missed, Where, $"{User} did not get {awaited}");
+            if ((inbox.Take() ?? (awaited is null ? null : await inbox.NextAsync())) is { } signal)
+                Check(signal, findings, typing);
+            else if (awaited is null)
+                return;
+            else
+                findings.Diverge(Violation.Missed, Where, $"{User} did not get {awaited}");
         }
     }
 
@@ -75,7 +81,8 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
     public void Finish(Findings findings, TypingCheck typing)
     {
         CutOff ??= "*";
-        while (!HasEnded && inbox.Take() is { } signal) Check(signal, findings, typing);
+        while (!HasEnded && inbox.Take() is { } signal)
+            Check(signal, findings, typing);
         HasEnded = true;
     }
 
@@ -88,7 +95,8 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
                 break;
             case "typing":
                 var typist = (string)signal.Data["user"]!;
-                if (typist == AwaitedTypist) AwaitedTypist = null;
+                if (typist == AwaitedTypist)
+                    AwaitedTypist = null;
                 _typings[typist] = _typings.GetValueOrDefault(typist) + 1;
                 if (_typings[typist] > typing.Allowed(Room, typist, User))
                     findings.Add(Violation.Forbidden, Where, $"{User} sees {typist} typing");
@@ -102,16 +110,26 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
             case "ready":
                 break;
             case "rewind":
-                if (!AwaitsRewind && CutOff is null) findings.Add(Violation.Differing, Where, $"{User} got {signal}");
+                if (!AwaitsRewind && CutOff is null)
+                    findings.Add(Violation.Differing, Where, $"{User} got {signal}");
                 AwaitsRewind = false;
                 break;
             case "left" or Signal.Closed:
                 HasEnded = true;
-                var isAsExpected = EndCode == "*"
-                    || (signal.Name == "left" && EndCode is not null && Due is null
-                    && ((string?)signal.Data["code"] ?? EndCode) == EndCode);
+                var isAsExpected =
+                    EndCode == "*"
+                    || (
+                        signal.Name == "left"
+                        && EndCode is not null
+                        && Due is null
+                        && ((string?)signal.Data["code"] ?? EndCode) == EndCode
+                    );
                 if (!isAsExpected)
-                    findings.Diverge(Violation.Missed, Where, $"{User} awaits {Due?.Kind ?? EndCode ?? "more"}, but got {signal}");
+                    findings.Diverge(
+                        Violation.Missed,
+                        Where,
+                        $"{User} awaits {Due?.Kind ?? EndCode ?? "more"}, but got {signal}"
+                    );
                 break;
             default:
                 findings.Add(Violation.Differing, Where, $"the model does not know {signal}");
@@ -119,29 +137,39 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
         }
     }
 
-    private bool IsBehind(Entry entry) => entry is { Draft: not null, Pieces: > 0 } && _drafts.GetValueOrDefault(entry.Seq) != entry.Draft;
+    private bool IsBehind(Entry entry) =>
+        entry is { Draft: not null, Pieces: > 0 } && _drafts.GetValueOrDefault(entry.Seq) != entry.Draft;
 
     private void CheckGrowth(Signal signal, Findings findings)
     {
         var of = (long)signal.Data["of"]!;
-        var text = _drafts[of] = (signal.Data["replace"] is null ? _drafts.GetValueOrDefault(of) : "") + signal.Data["text"];
+        var text = _drafts[of] =
+            (signal.Data["replace"] is null ? _drafts.GetValueOrDefault(of) : "") + signal.Data["text"];
         var message = Room.Log.ElementAtOrDefault((int)of - 1);
         if (Stay is null || of < Stay.From || of > _position || _position >= Stay.End?.Seq)
             findings.Diverge(Violation.Forbidden, Where, $"{User} got {signal}");
-        else if (message is { IsMessage: true } && !(message.Draft ?? message.Text).StartsWith(text, StringComparison.Ordinal))
+        else if (
+            message is { IsMessage: true }
+            && !(message.Draft ?? message.Text).StartsWith(text, StringComparison.Ordinal)
+        )
             findings.Add(Violation.Differing, Where, $"{User} has {text} of #{of}");
     }
 
     /// <summary>Such events come in a digest, which waits for a later item or for its time.</summary>
     private bool MayBeCounted(Entry entry) =>
-        (entry.IsOfAudience && entry.User != User) || (entry.Kind == Entry.Unknown && Room is ConferenceModel { HadAudience: true });
+        (entry.IsOfAudience && entry.User != User)
+        || (entry.Kind == Entry.Unknown && Room is ConferenceModel { HadAudience: true });
 
     private void CheckItem(Signal signal, Findings findings)
     {
         var seq = (long)signal.Data["seq"]!;
         var from = (long?)signal.Data["from"] ?? seq;
         var isDigest = (string?)signal.Data["kind"] == "digest";
-        var isReadable = Stay is not null && from >= Stay.From && (isDigest || seq > Room.ExpiredUpTo) && seq <= (Stay.End?.Seq ?? Room.Head);
+        var isReadable =
+            Stay is not null
+            && from >= Stay.From
+            && (isDigest || seq > Room.ExpiredUpTo)
+            && seq <= (Stay.End?.Seq ?? Room.Head);
         if (!isReadable || from <= (_last ?? MayBeginAfter))
         {
             findings.Diverge(Violation.Forbidden, Where, $"{User} got {(isReadable ? "again " : "")}{signal}");
@@ -150,8 +178,10 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
 
         if (from > (_last ?? _position) + 1)
         {
-            if (from > Room.ExpiredUpTo + 1) findings.Diverge(Violation.Missed, Where, $"a gap before {signal}");
-            else if (_skippedTo != from - 1) findings.Add(Violation.Missed, Where, $"a skip of what has expired before {signal}");
+            if (from > Room.ExpiredUpTo + 1)
+                findings.Diverge(Violation.Missed, Where, $"a gap before {signal}");
+            else if (_skippedTo != from - 1)
+                findings.Add(Violation.Missed, Where, $"a skip of what has expired before {signal}");
         }
 
         _last = seq;
@@ -160,6 +190,10 @@ internal sealed class Subscription(Call call, ITransport via, Inbox inbox, long 
         if (isDigest ? !covered.TrueForAll(MayBeCounted) : covered[0].IsOfAudience && MayBeCounted(covered[0]))
             findings.Add(isDigest ? Violation.Missed : Violation.Forbidden, Where, $"{User} got {signal}");
         else if (seq > UncheckedUpTo && !isDigest)
-            findings.Compare(Where, Room.Item(Room.Log[(int)seq - 1], Stay!.From), Observed.Item(Room.Label, signal.Data));
+            findings.Compare(
+                Where,
+                Room.Item(Room.Log[(int)seq - 1], Stay!.From),
+                Observed.Item(Room.Label, signal.Data)
+            );
     }
 }

@@ -12,22 +12,33 @@ internal sealed class TypingCheck(World world)
     {
         var room = typing.Room!;
         _typed.Add((room, typing.User, []));
-        if (!_sources.Add((via, room))) return;
+        if (!_sources.Add((via, room)))
+            return;
         var viewers = Viewers(room, typing.User).ToList();
-        foreach (var stream in open.Where(stream => stream is { Via: SocketTransport, HasBegun: true } && stream.Room == room))
+        foreach (
+            var stream in open.Where(stream =>
+                stream is { Via: SocketTransport, HasBegun: true } && stream.Room == room
+            )
+        )
         {
-            if (viewers.Contains(stream.User)) stream.AwaitedTypist = typing.User;
+            if (viewers.Contains(stream.User))
+                stream.AwaitedTypist = typing.User;
         }
     }
 
     public void AfterStep()
     {
-        foreach (var (room, typist, viewers) in _typed) viewers.UnionWith(Viewers(room, typist));
+        foreach (var (room, typist, viewers) in _typed)
+            viewers.UnionWith(Viewers(room, typist));
     }
 
     public int Allowed(RoomModel room, string typist, string viewer) =>
         _typed.Count(typed => typed.Room == room && typed.Typist == typist && typed.Viewers.Contains(viewer));
 
-    private IEnumerable<string> Viewers(RoomModel room, string typist) => room.Stays.Keys.Where(viewer =>
-        viewer != typist && room.Stays.ContainsKey(typist) && (room is not ConversationModel || !world.HasBlocked(viewer, typist)));
+    private IEnumerable<string> Viewers(RoomModel room, string typist) =>
+        room.Stays.Keys.Where(viewer =>
+            viewer != typist
+            && room.Stays.ContainsKey(typist)
+            && (room is not ConversationModel || !world.HasBlocked(viewer, typist))
+        );
 }

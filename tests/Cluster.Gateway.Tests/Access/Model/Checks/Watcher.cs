@@ -15,7 +15,8 @@ internal sealed class Watcher(SocketTransport socket, World world, Findings find
         while (!limit.IsCancellationRequested)
         {
             cause();
-            if (await socket.ListChanges.NextAsync(TimeSpan.FromMilliseconds(100)) is null) continue;
+            if (await socket.ListChanges.NextAsync(TimeSpan.FromMilliseconds(100)) is null)
+                continue;
             world.Profiles[socket.User].IsOnline = true;
             return;
         }
@@ -37,15 +38,19 @@ internal sealed class Watcher(SocketTransport socket, World world, Findings find
     {
         if (!_list.SequenceEqual(world.ListOf(socket.User)) && await socket.ListChanges.NextAsync() is null)
             findings.Add(Violation.Missed, "rooms notification", $"after {call.Name} {call.Act}");
-        if (call.Name != "status" || call.User != socket.User || world.Profiles[call.User].IsInvisible) return;
+        if (call.Name != "status" || call.User != socket.User || world.Profiles[call.User].IsInvisible)
+            return;
         var status = Facts.Shows(call.User, call.Text("text")).Single();
-        while (!_statuses.Contains(status) && await socket.Presence.NextAsync() is { } signal) Check(signal);
-        if (!_statuses.Contains(status)) findings.Add(Violation.Missed, "presence notification", status);
+        while (!_statuses.Contains(status) && await socket.Presence.NextAsync() is { } signal)
+            Check(signal);
+        if (!_statuses.Contains(status))
+            findings.Add(Violation.Missed, "presence notification", status);
     }
 
     public void CheckPresence()
     {
-        while (socket.Presence.Take() is { } signal) Check(signal);
+        while (socket.Presence.Take() is { } signal)
+            Check(signal);
     }
 
     public ValueTask DisposeAsync()
@@ -56,8 +61,10 @@ internal sealed class Watcher(SocketTransport socket, World world, Findings find
 
     private void Check(Signal signal)
     {
-        var shown = signal.Data["people"]!.AsArray()
-            .SelectMany(person => Facts.Shows($"{person!["user"]}", person.ToJsonString())).ToList();
+        var shown = signal.Data["people"]!
+            .AsArray()
+            .SelectMany(person => Facts.Shows($"{person!["user"]}", person.ToJsonString()))
+            .ToList();
         findings.Compare("presence notification", world.VisibleStatuses, shown);
         _statuses.UnionWith(shown);
     }

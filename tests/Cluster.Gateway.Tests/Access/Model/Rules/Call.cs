@@ -39,5 +39,6 @@ internal sealed record Call(string User, string Name, RoomModel? Room = null)
 
     public List<string> List(string field) => [.. Fields[field]?.AsArray().Select(value => (string)value!) ?? []];
 
-    public override string ToString() => $"{User}{(IsAdmin ? " (admin)" : "")} {Name} {Room?.Label} {Fields.ToJsonString()}";
+    public override string ToString() =>
+        $"{User}{(IsAdmin ? " (admin)" : "")} {Name} {Room?.Label} {Fields.ToJsonString()}";
 }

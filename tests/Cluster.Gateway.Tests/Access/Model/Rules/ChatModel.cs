@@ -24,7 +24,9 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
 
     /// <summary>The file, if the user may download it.</summary>
     public Upload? FileFor(string user, string id) =>
-        ReadsFrom(user) is { } first ? From(first).SelectMany(entry => entry.Files).FirstOrDefault(file => file.Id == id) : null;
+        ReadsFrom(user) is { } first
+            ? From(first).SelectMany(entry => entry.Files).FirstOrDefault(file => file.Id == id)
+            : null;
 
     public override void Erase(string user)
     {
@@ -46,7 +48,8 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     {
         Exists = true;
         var created = _topic = Add("created", call.User);
-        if (call.Name != "create") return created;
+        if (call.Name != "create")
+            return created;
         Title = created.Title = call.Text("title");
         Data = call.Text("data");
         created.Text = call.Text("topic");
@@ -58,8 +61,10 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     {
         var did = Add("did", call.User);
         did.Text = call.Text("text");
-        if (call.Act == "title") Title = did.Text;
-        else _topic = did;
+        if (call.Act == "title")
+            Title = did.Text;
+        else
+            _topic = did;
         return did;
     }
 
@@ -67,29 +72,44 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     {
         var isAdmin = call.IsAdmin && Exists;
         var overrules = isAdmin && (call.Name is "delete" or "setData" || (call.Name == "react" && call.Flag("off")));
-        var needsNoMembership = overrules || call.User.Length == 0 || (isAdmin && call.Name is "pinMessage" or "unpinMessage" or "stopMessage");
-        if (!Exists || !(needsNoMembership || Stays.ContainsKey(call.User))) return "NotInRoom";
-        if (IsClosed && call.Name != "delete" && !overrules) return "Closed";
-        if (call.Name == "say") return HasFiles(call) ? Post(call) : "NoSuchFile";
-        if (call.Name == "setData") return isAdmin || Curates(call.User) ? SetData(call) : "NotAllowed";
-        if (call.Name == "append") return Append(call);
-        if (Message(call.Number("seq"), FirstChangeable(call.User)) is not { } message) return "NoSuchMessage";
+        var needsNoMembership =
+            overrules
+            || call.User.Length == 0
+            || (isAdmin && call.Name is "pinMessage" or "unpinMessage" or "stopMessage");
+        if (!Exists || !(needsNoMembership || Stays.ContainsKey(call.User)))
+            return "NotInRoom";
+        if (IsClosed && call.Name != "delete" && !overrules)
+            return "Closed";
+        if (call.Name == "say")
+            return HasFiles(call) ? Post(call) : "NoSuchFile";
+        if (call.Name == "setData")
+            return isAdmin || Curates(call.User) ? SetData(call) : "NotAllowed";
+        if (call.Name == "append")
+            return Append(call);
+        if (Message(call.Number("seq"), FirstChangeable(call.User)) is not { } message)
+            return "NoSuchMessage";
         var isOwn = message.User == call.User;
         return call.Name switch
         {
             "edit" when isOwn => message.Draft is null ? Edit(call, message) : "StillOpen",
-            "stopMessage" when isOwn || isAdmin || Curates(call.User) || AskedIn(message, call.User) =>
-                message.Draft is null ? Outcome.Unchanged : End(message),
+            "stopMessage" when isOwn || isAdmin || Curates(call.User) || AskedIn(message, call.User) => message.Draft
+                is null
+                ? Outcome.Unchanged
+                : End(message),
             "delete" when isOwn || isAdmin || Moderates(call.User) => Delete(message, call.User),
             "react" => React(call, message),
-            "pinMessage" when isAdmin || Curates(call.User) => Pinned.Add(message) ? Add("pinned", call.User) : Outcome.Unchanged,
-            "unpinMessage" when isAdmin || Curates(call.User) =>
-                Pinned.Remove(message) ? Add("pinned", call.User) : Outcome.Unchanged,
+            "pinMessage" when isAdmin || Curates(call.User) => Pinned.Add(message)
+                ? Add("pinned", call.User)
+                : Outcome.Unchanged,
+            "unpinMessage" when isAdmin || Curates(call.User) => Pinned.Remove(message)
+                ? Add("pinned", call.User)
+                : Outcome.Unchanged,
             _ => "NotAllowed",
         };
     }
 
-    private List<Upload> FilesOf(Call say) => Unsent.FindAll(file => file.User == say.User && say.List("files").Contains(file.Id));
+    private List<Upload> FilesOf(Call say) =>
+        Unsent.FindAll(file => file.User == say.User && say.List("files").Contains(file.Id));
 
     private Outcome Post(Call call)
     {
@@ -118,17 +138,23 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         return message.LastEdit;
     }
 
-    private bool AskedIn(Entry answer, string user) => From(1).Any(entry => entry.Seq == answer.Reply && entry.Kind == "message" && entry.User == user);
+    private bool AskedIn(Entry answer, string user) =>
+        From(1).Any(entry => entry.Seq == answer.Reply && entry.Kind == "message" && entry.User == user);
 
     private Outcome Append(Call call)
     {
-        if (Message(call.Number("seq")) is not { Draft: not null } message) return "NotOpen";
-        if (message.User != call.User) return "NotAllowed";
-        if (call.Number("piece") > message.Pieces + 1) return "WrongPiece";
-        if (call.Number("piece") <= message.Pieces) return Outcome.Done;
+        if (Message(call.Number("seq")) is not { Draft: not null } message)
+            return "NotOpen";
+        if (message.User != call.User)
+            return "NotAllowed";
+        if (call.Number("piece") > message.Pieces + 1)
+            return "WrongPiece";
+        if (call.Number("piece") <= message.Pieces)
+            return Outcome.Done;
         message.Pieces++;
         message.Draft += call.Text("text");
-        if (call.Flag("last")) End(message);
+        if (call.Flag("last"))
+            End(message);
         return Outcome.Done;
     }
 
@@ -142,15 +168,19 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
     private Outcome React(Call call, Entry message)
     {
         var reaction = (call.Text("text"), call.User);
-        if (!(call.Flag("off") ? message.Reactions.Remove(reaction) : message.Reactions.Add(reaction))) return Outcome.Unchanged;
+        if (!(call.Flag("off") ? message.Reactions.Remove(reaction) : message.Reactions.Add(reaction)))
+            return Outcome.Unchanged;
         var reacted = Add("reacted", call.User);
         reacted.Emoji = call.Text("text");
         return reacted;
     }
 
-    private void Mention(Entry message) => message.Mentioned =
-    [
-        .. message.Text.Split(' ').Where(word => word is ['@' or '＠', ..]).Select(word => word[1..])
-            .Where(user => user != message.User && Stays.ContainsKey(user)),
-    ];
+    private void Mention(Entry message) =>
+        message.Mentioned = [
+            .. message
+                .Text.Split(' ')
+                .Where(word => word is ['@' or '＠', ..])
+                .Select(word => word[1..])
+                .Where(user => user != message.User && Stays.ContainsKey(user)),
+        ];
 }

@@ -36,73 +36,93 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     public IEnumerable<Person> People => _people.Values;
 
-    public override IEnumerable<(string User, string Role)> Roles => People
-        .Where(person => !HasEnded && (person.IsHost || person.Is == Standing.Here))
-        .Select(person => (person.Name, person.IsHost ? "owner" : "member"));
+    public override IEnumerable<(string User, string Role)> Roles =>
+        People
+            .Where(person => !HasEnded && (person.IsHost || person.Is == Standing.Here))
+            .Select(person => (person.Name, person.IsHost ? "owner" : "member"));
 
-    public Person Of(string user) => _people.TryGetValue(user, out var person) ? person : _people[user] = new Person(user);
+    public Person Of(string user) =>
+        _people.TryGetValue(user, out var person) ? person : _people[user] = new Person(user);
 
     public bool MaySend(Person person) => !IsWebinar || person.IsHost || person.Switches.Contains("stage");
 
     /// <summary>Whether the other participants see them by name.</summary>
     public bool IsListed(Person person) =>
-        MaySend(person) || person.Switches.Contains("hand") || (person.Is == Standing.Waiting && (_hasLobby || person.IsGuest));
+        MaySend(person)
+        || person.Switches.Contains("hand")
+        || (person.Is == Standing.Waiting && (_hasLobby || person.IsGuest));
 
     public bool Leads(Call call) => Exists && (call.IsAdmin || Of(call.User).IsHost);
 
     public override long? ReadsFrom(string user) =>
         base.ReadsFrom(user) ?? (HasEnded && Of(user).ReadsAfterEnd ? FirstFor(Of(user)) : null);
 
-    public override Outcome Apply(Call call) => call.Name switch
-    {
-        "schedule" => Exists && !(HasEnded && Leads(call)) ? "RoomExists" : Schedule(call),
-        "create" when Exists => "RoomExists",
-        "leave" => Leave(Of(call.User)),
-        "delete" => Delete(call),
-        "join" when call.GuestLink is { } link && link != Revocations && !Stays.ContainsKey(call.User) => "LinkRevoked",
-        _ when HasEnded => "Ended",
-        "create" or "join" => Exists ? Join(call, Of(call.User)) : Create(call),
-        "say" => Stays.ContainsKey(call.User) || (Exists && call.User.Length == 0) ? AddMessage(call) : "NotInRoom",
-        _ when !Leads(call) && !Stays.ContainsKey(call.User) => "NotInRoom",
-        "reschedule" => Leads(call) ? Reschedule(call) : "NotHost",
-        _ => MayDo(call, Of(call.Whom)) ? Do(call, Of(call.Whom)) : "NotHost",
-    };
+    public override Outcome Apply(Call call) =>
+        call.Name switch
+        {
+            "schedule" => Exists && !(HasEnded && Leads(call)) ? "RoomExists" : Schedule(call),
+            "create" when Exists => "RoomExists",
+            "leave" => Leave(Of(call.User)),
+            "delete" => Delete(call),
+            "join" when call.GuestLink is { } link && link != Revocations && !Stays.ContainsKey(call.User) =>
+                "LinkRevoked",
+            _ when HasEnded => "Ended",
+            "create" or "join" => Exists ? Join(call, Of(call.User)) : Create(call),
+            "say" => Stays.ContainsKey(call.User) || (Exists && call.User.Length == 0) ? AddMessage(call) : "NotInRoom",
+            _ when !Leads(call) && !Stays.ContainsKey(call.User) => "NotInRoom",
+            "reschedule" => Leads(call) ? Reschedule(call) : "NotHost",
+            _ => MayDo(call, Of(call.Whom)) ? Do(call, Of(call.Whom)) : "NotHost",
+        };
 
     /// <summary>The user has left, or has had no connection for too long.</summary>
     public void Drop(Person person)
     {
         EndStay(person.Name, "NotInRoom");
         Invited.Remove(person.Name);
-        if (person is { Is: Standing.Waiting, IsHost: false }) _people.Remove(person.Name);
-        else person.Become(person.IsGuest ? Standing.Stranger : Standing.Welcome);
-        if (person.Is == Standing.Waiting || Stays.Count > 0) return;
-        foreach (var guest in People.Where(other => other is { IsGuest: true, Is: Standing.Welcome }).ToList()) _people.Remove(guest.Name);
+        if (person is { Is: Standing.Waiting, IsHost: false })
+            _people.Remove(person.Name);
+        else
+            person.Become(person.IsGuest ? Standing.Stranger : Standing.Welcome);
+        if (person.Is == Standing.Waiting || Stays.Count > 0)
+            return;
+        foreach (var guest in People.Where(other => other is { IsGuest: true, Is: Standing.Welcome }).ToList())
+            _people.Remove(guest.Name);
     }
 
     public override void Erase(string user)
     {
         base.Erase(user);
         var person = Of(user);
-        if (person.Is is Standing.Here or Standing.Waiting || person.MayDecline) Drop(person);
+        if (person.Is is Standing.Here or Standing.Waiting || person.MayDecline)
+            Drop(person);
         _people[user] = new Person(user) { Is = person.Is == Standing.Removed ? Standing.Removed : Standing.Stranger };
-        if (_madeBy == user) _madeBy = null;
+        if (_madeBy == user)
+            _madeBy = null;
     }
 
     /// <summary>One of them replaces an erased last host: the earliest participant, or else anybody who may come in.</summary>
     public List<string> Successors()
     {
         var accounts = People.Where(person => !person.IsGuest).ToList();
-        if (accounts.Where(person => person.Is == Standing.Here).MinBy(person => Stays[person.Name].Since) is { } earliest)
+        if (
+            accounts.Where(person => person.Is == Standing.Here).MinBy(person => Stays[person.Name].Since) is
+            { } earliest
+        )
             return [earliest.Name];
-        return [.. accounts.Where(person => HasEnded ? person.ReadsAfterEnd : person.Is == Standing.Welcome)
-            .Select(person => person.Name)];
+        return
+        [
+            .. accounts
+                .Where(person => HasEnded ? person.ReadsAfterEnd : person.Is == Standing.Welcome)
+                .Select(person => person.Name),
+        ];
     }
 
     public void SetHost(Person person, bool isHost)
     {
         person.IsHost = isHost;
         Invited.Remove(person.Name);
-        if (person.Is == Standing.Here && !MaySend(person)) person.Switches.Remove("mute");
+        if (person.Is == Standing.Here && !MaySend(person))
+            person.Switches.Remove("mute");
     }
 
     private long FirstFor(Person person) => Math.Max(_meetingFrom, person.AdmittedAt);
@@ -113,7 +133,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         var hosts = People.Where(person => person.IsHost).Select(person => person.Name).Append(call.User).ToList();
         _people.Clear();
         _switches.Clear();
-        foreach (var host in hosts) _people[host] = new Person(host) { Is = Standing.Welcome, IsHost = true };
+        foreach (var host in hosts)
+            _people[host] = new Person(host) { Is = Standing.Welcome, IsHost = true };
         Exists = true;
         HasEnded = false;
         _madeBy = call.User;
@@ -127,7 +148,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     private Outcome Reschedule(Call call)
     {
-        if (_starts == call.Number("starts")) return Outcome.Unchanged;
+        if (_starts == call.Number("starts"))
+            return Outcome.Unchanged;
         _starts = call.Number("starts");
         return Add("scheduled", call.User);
     }
@@ -154,11 +176,14 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
         var isGuest = call.GuestLink is not null;
         var isStranger = person.Is is Standing.Stranger or Standing.Waiting && !Leads(call);
-        if (person.Is == Standing.Removed && !call.IsAdmin) return "Removed";
-        if (isStranger && _switches.Contains("lock")) return "Locked";
+        if (person.Is == Standing.Removed && !call.IsAdmin)
+            return "Removed";
+        if (isStranger && _switches.Contains("lock"))
+            return "Locked";
         if (!isStranger || !(_hasLobby || isGuest || (_starts is not null && !_switches.Contains("start"))))
             return Enter(call, person, "joined");
-        if (person.Is != Standing.Waiting) Add("waits", call.User).IsOfAudience = IsWebinar && !_hasLobby && !isGuest;
+        if (person.Is != Standing.Waiting)
+            Add("waits", call.User).IsOfAudience = IsWebinar && !_hasLobby && !isGuest;
         person.Become(Standing.Waiting);
         person.IsGuest = isGuest;
         return "Waiting";
@@ -169,14 +194,19 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         var joined = Add(kind, call.User);
         if (person.Is == Standing.Waiting || (_hasLobby && person.AdmittedAt == 0 && call.User != _madeBy))
             person.AdmittedAt = joined.Seq;
-        if (call.IsAdmin && !person.IsHost) Add("did", "");
+        if (call.IsAdmin && !person.IsHost)
+            Add("did", "");
         joined.IsOfAudience = IsWebinar && !call.IsAdmin && !person.IsHost;
         var keepsStage = person.Switches.Contains("stage");
-        if (keepsStage) Add("did", "");
-        if (!call.IsAdmin && !MaySend(person)) person.Switches.Remove("mute");
-        if (person.Switches.Contains("mute")) Add("did", "");
+        if (keepsStage)
+            Add("did", "");
+        if (!call.IsAdmin && !MaySend(person))
+            person.Switches.Remove("mute");
+        if (person.Switches.Contains("mute"))
+            Add("did", "");
         person.Become(Standing.Here);
-        if (keepsStage) person.Switches.Add("stage");
+        if (keepsStage)
+            person.Switches.Add("stage");
         person.IsHost |= call.IsAdmin;
         person.IsAdmin = call.IsAdmin;
         person.IsAttended = call.IsAttended;
@@ -188,7 +218,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     private Outcome Leave(Person person)
     {
-        if (person.Is is not (Standing.Here or Standing.Waiting) && !(person.MayDecline && !HasEnded)) return Outcome.Unchanged;
+        if (person.Is is not (Standing.Here or Standing.Waiting) && !(person.MayDecline && !HasEnded))
+            return Outcome.Unchanged;
         var left = Add("left", person.Name);
         left.IsOfAudience = !IsListed(person);
         Drop(person);
@@ -198,20 +229,26 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
     private Outcome Delete(Call call)
     {
         var person = Of(call.User);
-        if (!Leads(call) && ReadsFrom(call.User) is null) return "NotInRoom";
+        if (!Leads(call) && ReadsFrom(call.User) is null)
+            return "NotInRoom";
         var hasNeverEntered = _hasLobby && person.AdmittedAt == 0 && call.User != _madeBy;
-        var first = call.IsAdmin ? 1 : hasNeverEntered ? Head + 1 : FirstFor(person);
-        if (Message(call.Number("seq"), first) is not { } message) return "NoSuchMessage";
+        var first =
+            call.IsAdmin ? 1
+            : hasNeverEntered ? Head + 1
+            : FirstFor(person);
+        if (Message(call.Number("seq"), first) is not { } message)
+            return "NoSuchMessage";
         return message.User == call.User || Leads(call) ? Delete(message, call.User) : "NotHost";
     }
 
-    private bool MayDo(Call call, Person whom) => call.Act switch
-    {
-        "mute" or "unhand" or "unstage" => whom.Name == call.User || Leads(call),
-        "unmute" or "hand" or "send" => whom.Name == call.User,
-        "remove" or "unhost" when whom.IsAdmin => call.IsAdmin,
-        _ => Leads(call),
-    };
+    private bool MayDo(Call call, Person whom) =>
+        call.Act switch
+        {
+            "mute" or "unhand" or "unstage" => whom.Name == call.User || Leads(call),
+            "unmute" or "hand" or "send" => whom.Name == call.User,
+            "remove" or "unhost" when whom.IsAdmin => call.IsAdmin,
+            _ => Leads(call),
+        };
 
     private Outcome Do(Call call, Person whom)
     {
@@ -244,7 +281,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
     private bool Unstage(Person whom)
     {
         var wasOnStage = whom.Switches.Remove("stage");
-        if (!MaySend(whom)) whom.Switches.Remove("mute");
+        if (!MaySend(whom))
+            whom.Switches.Remove("mute");
         return wasOnStage;
     }
 
@@ -253,10 +291,12 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
     private Outcome Admit(Call call, Person whom)
     {
         var did = Add("did", call.User);
-        if (whom.Is == Standing.Waiting || (whom.Is != Standing.Welcome && (_hasLobby || whom.IsGuest))) whom.AdmittedAt = did.Seq;
+        if (whom.Is == Standing.Waiting || (whom.Is != Standing.Welcome && (_hasLobby || whom.IsGuest)))
+            whom.AdmittedAt = did.Seq;
         whom.Become(Standing.Welcome);
         whom.MayDecline = call.Act == "invite";
-        if (whom.MayDecline) Invited[whom.Name] = call.User;
+        if (whom.MayDecline)
+            Invited[whom.Name] = call.User;
         return did;
     }
 
@@ -272,7 +312,8 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
 
     private Outcome Appoint(Call call, Person whom, bool isHost)
     {
-        if (whom.IsHost == isHost) return Outcome.Unchanged;
+        if (whom.IsHost == isHost)
+            return Outcome.Unchanged;
         SetHost(whom, isHost);
         return Add("did", call.User);
     }
@@ -282,7 +323,9 @@ internal sealed class ConferenceModel(string name) : RoomModel("conference", nam
         var did = Add("did", call.User);
         HasEnded = true;
         Invited.Clear();
-        foreach (var person in People.Where(person => person.Is is Standing.Here or Standing.Welcome or Standing.Waiting))
+        foreach (
+            var person in People.Where(person => person.Is is Standing.Here or Standing.Welcome or Standing.Waiting)
+        )
         {
             person.ReadsAfterEnd = person.Is == Standing.Here || (person.Is == Standing.Welcome && !person.IsGuest);
             EndStay(person.Name, "Ended");

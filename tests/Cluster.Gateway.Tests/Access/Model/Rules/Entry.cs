@@ -68,8 +68,10 @@ internal sealed class Entry(long seq, string kind, string user)
         Reactions.RemoveWhere(reaction => reaction.User == erased);
         Mentioned.Remove(erased);
         IsErased |= user == erased;
-        if (user != erased || kind == "data") return; // A room's data belongs to the room.
-        if (kind == "message") Delete();
+        if (user != erased || kind == "data")
+            return; // A room's data belongs to the room.
+        if (kind == "message")
+            Delete();
         Text = Title = Emoji = "";
         FormerContent.Clear();
     }

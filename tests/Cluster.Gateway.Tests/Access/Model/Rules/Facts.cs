@@ -10,7 +10,8 @@ internal sealed partial class Facts
     private readonly List<string> _allowedBeginnings = [];
 
     /// <summary>Every text that a sequence writes has a marker of its own, by which it is found in any answer.</summary>
-    public static IEnumerable<string> MarkersIn(string? text) => Marker().Matches(text ?? "").Select(found => found.Value);
+    public static IEnumerable<string> MarkersIn(string? text) =>
+        Marker().Matches(text ?? "").Select(found => found.Value);
 
     public static IEnumerable<string> Shows(string subject, params IEnumerable<string?> texts) =>
         texts.SelectMany(MarkersIn).Select(marker => $"{subject} shows {marker}");
@@ -41,9 +42,12 @@ internal sealed partial class Facts
         return this;
     }
 
-    public IEnumerable<string> ForbiddenIn(IEnumerable<string> seen) => seen.Where(fact =>
-        !_required.Contains(fact) && !_allowed.Contains(fact)
-        && !_allowedBeginnings.Exists(beginning => fact.StartsWith(beginning, StringComparison.Ordinal)));
+    public IEnumerable<string> ForbiddenIn(IEnumerable<string> seen) =>
+        seen.Where(fact =>
+            !_required.Contains(fact)
+            && !_allowed.Contains(fact)
+            && !_allowedBeginnings.Exists(beginning => fact.StartsWith(beginning, StringComparison.Ordinal))
+        );
 
     public IEnumerable<string> MissingFrom(IEnumerable<string> seen) => _required.Except(seen);
 

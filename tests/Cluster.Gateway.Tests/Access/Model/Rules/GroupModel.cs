@@ -3,7 +3,10 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 /// <summary>A public or private room: its members and their roles.</summary>
 internal sealed class GroupModel(string kind, string name) : ChatModel(kind, name)
 {
-    private const int Guest = 0, Member = 1, Moderator = 2, Owner = 3;
+    private const int Guest = 0,
+        Member = 1,
+        Moderator = 2,
+        Owner = 3;
 
     private static readonly string[] s_roles = ["guest", "member", "moderator", "owner"];
 
@@ -12,26 +15,29 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     private readonly HashSet<string> _formerGuests = [];
     private string? _returnsAsOwner;
 
-    public override IEnumerable<(string User, string Role)> Roles => _ranks.Select(member => (member.Key, s_roles[member.Value]));
+    public override IEnumerable<(string User, string Role)> Roles =>
+        _ranks.Select(member => (member.Key, s_roles[member.Value]));
 
-    public override Outcome Apply(Call call) => call.Name switch
-    {
-        "join" when !Exists && Kind == "private" => "NotInvited",
-        "create" or "join" when !Exists => Enter(Create(call), Owner),
-        "create" => "RoomExists",
-        "join" => Join(call),
-        "leave" => Leave(call.User),
-        "do" when Exists && call.IsAdmin => Do(call, Owner),
-        "do" => _ranks.TryGetValue(call.User, out var rank) ? Do(call, rank) : "NotInRoom",
-        _ => Write(call),
-    };
+    public override Outcome Apply(Call call) =>
+        call.Name switch
+        {
+            "join" when !Exists && Kind == "private" => "NotInvited",
+            "create" or "join" when !Exists => Enter(Create(call), Owner),
+            "create" => "RoomExists",
+            "join" => Join(call),
+            "leave" => Leave(call.User),
+            "do" when Exists && call.IsAdmin => Do(call, Owner),
+            "do" => _ranks.TryGetValue(call.User, out var rank) ? Do(call, rank) : "NotInRoom",
+            _ => Write(call),
+        };
 
     public override void Erase(string user)
     {
         base.Erase(user);
         Remove(user, "NotInRoom");
         _formerGuests.Remove(user);
-        if (_returnsAsOwner == user) _returnsAsOwner = null;
+        if (_returnsAsOwner == user)
+            _returnsAsOwner = null;
     }
 
     protected override bool Curates(string user) => Moderates(user);
@@ -49,23 +55,35 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     private Outcome Join(Call call)
     {
         var user = call.User;
-        if (Stays.TryGetValue(user, out var stay)) return new(Outcome.Accepted, stay.Since);
+        if (Stays.TryGetValue(user, out var stay))
+            return new(Outcome.Accepted, stay.Since);
         var isEmpty = Stays.Count == 0;
         var reclaims = _returnsAsOwner == user && !_ranks.ContainsValue(Owner) && (IsClosed || !isEmpty);
-        if (Kind == "private" && !call.IsAdmin && !reclaims && !Invited.ContainsKey(user)) return "NotInvited";
-        if (_banned.Contains(user)) return "Removed";
-        if (IsClosed && !reclaims) return "Closed";
+        if (Kind == "private" && !call.IsAdmin && !reclaims && !Invited.ContainsKey(user))
+            return "NotInvited";
+        if (_banned.Contains(user))
+            return "Removed";
+        if (IsClosed && !reclaims)
+            return "Closed";
         var wasGuest = _formerGuests.Remove(user);
-        var joined = Enter(Add("joined", user), wasGuest ? Guest : isEmpty || reclaims ? Owner : Member);
-        if (wasGuest || (reclaims && !isEmpty)) Add("did", "");
+        var joined = Enter(
+            Add("joined", user),
+            wasGuest ? Guest
+                : isEmpty || reclaims ? Owner
+                : Member
+        );
+        if (wasGuest || (reclaims && !isEmpty))
+            Add("did", "");
         return joined;
     }
 
     private Outcome Leave(string user)
     {
-        if (!Stays.ContainsKey(user)) return Invited.Remove(user) ? Add("did", user) : Outcome.Unchanged;
+        if (!Stays.ContainsKey(user))
+            return Invited.Remove(user) ? Add("did", user) : Outcome.Unchanged;
         var left = Add("left", user);
-        if (Remove(user, "NotInRoom")) Add("did", "");
+        if (Remove(user, "NotInRoom"))
+            Add("did", "");
         return left;
     }
 
@@ -74,12 +92,19 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     {
         Invited.Remove(user);
         EndStay(user, code);
-        if (!_ranks.Remove(user, out var rank)) return false;
-        if (rank == Guest) _formerGuests.Add(user);
-        if (rank != Owner || _ranks.ContainsValue(Owner)) return false;
-        var heir = _ranks.Keys.Where(other => _ranks[other] > Guest).MinBy(other => (-_ranks[other], Stays[other].Since));
-        if (heir is not null) _ranks[heir] = Owner;
-        else _returnsAsOwner = code == "Removed" ? null : user;
+        if (!_ranks.Remove(user, out var rank))
+            return false;
+        if (rank == Guest)
+            _formerGuests.Add(user);
+        if (rank != Owner || _ranks.ContainsValue(Owner))
+            return false;
+        var heir = _ranks
+            .Keys.Where(other => _ranks[other] > Guest)
+            .MinBy(other => (-_ranks[other], Stays[other].Since));
+        if (heir is not null)
+            _ranks[heir] = Owner;
+        else
+            _returnsAsOwner = code == "Removed" ? null : user;
         return _ranks.Count > 0;
     }
 
@@ -92,12 +117,14 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
             "remove" or "ban" or "forgive" or "title" or "topic" => Moderator,
             _ => Owner,
         };
-        if (rank < needed || _ranks.GetValueOrDefault(whom) > rank) return "NotAllowed";
+        if (rank < needed || _ranks.GetValueOrDefault(whom) > rank)
+            return "NotAllowed";
         return call.Act switch
         {
             "invite" when _banned.Contains(whom) => "Removed",
             "invite" => Stays.ContainsKey(whom) || (Invited.ContainsKey(whom) && !call.ReplacesInvitation)
-                ? Outcome.Unchanged : Invite(call),
+                ? Outcome.Unchanged
+                : Invite(call),
             "remove" => Stays.ContainsKey(whom) || Invited.ContainsKey(whom) ? Expel(call) : "NobodyThere",
             "ban" => _banned.Add(whom) ? Expel(call) : Outcome.Unchanged,
             "forgive" => _banned.Remove(whom) ? Add("did", call.User) : "NobodyThere",
@@ -116,8 +143,11 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
     private Outcome Expel(Call call)
     {
         var did = Add("did", call.User);
-        if (Remove(call.Whom, "Removed")) Add("did", "");
-        foreach (var (invited, _) in Invited.Where(invitation => call.Act == "ban" && invitation.Value == call.Whom).ToList())
+        if (Remove(call.Whom, "Removed"))
+            Add("did", "");
+        foreach (
+            var (invited, _) in Invited.Where(invitation => call.Act == "ban" && invitation.Value == call.Whom).ToList()
+        )
         {
             Invited.Remove(invited);
             Add("did", "");
@@ -128,16 +158,20 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
 
     private Outcome Close(Call call)
     {
-        if (IsClosed == (call.Act == "close")) return Outcome.Unchanged;
+        if (IsClosed == (call.Act == "close"))
+            return Outcome.Unchanged;
         IsClosed = !IsClosed;
         return Add("did", call.User);
     }
 
     private Outcome Appoint(Call call, int rank)
     {
-        if (!_ranks.TryGetValue(call.Whom, out var before)) return "NobodyThere";
-        if (before == rank) return Outcome.Unchanged;
-        if (before == Owner && _ranks.Values.Count(other => other == Owner) == 1) return "LastOwner";
+        if (!_ranks.TryGetValue(call.Whom, out var before))
+            return "NobodyThere";
+        if (before == rank)
+            return Outcome.Unchanged;
+        if (before == Owner && _ranks.Values.Count(other => other == Owner) == 1)
+            return "LastOwner";
         _ranks[call.Whom] = rank;
         return Add("did", call.User);
     }

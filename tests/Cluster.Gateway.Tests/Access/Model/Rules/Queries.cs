@@ -7,50 +7,67 @@ internal sealed class Queries(World world, Call call)
 
     private RoomModel Room => call.Room!;
 
-    private IEnumerable<ChatModel> OwnChats => world.Rooms.OfType<ChatModel>().Where(room => room.Stays.ContainsKey(User));
+    private IEnumerable<ChatModel> OwnChats =>
+        world.Rooms.OfType<ChatModel>().Where(room => room.Stays.ContainsKey(User));
 
     private bool MayDescribe => call.IsTrusted || Room.Stays.ContainsKey(User) || (call.IsAdmin && Room.Exists);
 
     private long? FirstReadable => call.IsTrusted ? 1 : Room.ReadsFrom(User);
 
     /// <summary>Null if the call is no such query.</summary>
-    public Outcome? Answer() => call.Name switch
-    {
-        "history" => FirstReadable is { } first ? History(first) : "NotInRoom",
-        "search" when call.Room is null =>
-            All(OwnChats.Where(room => world.Policy.Allows(call, room, "Read", "Search")).Select(Search)),
-        "search" => Room.ReadsFrom(User) is not null ? Search(Room) : call.IsTrusted ? new Facts() : "NotInRoom",
-        "mentions" => All(OwnChats.Where(room => world.Policy.Allows(call, room, "Read")).Select(Mentions)),
-        "pinnedMessages" => FirstReadable is { } first ? Items(Room, first, ((ChatModel)Room).Pinned.Contains) : "NotInRoom",
-        "info" when MayDescribe && call.IsAdmin => Info((ChatModel)Room, withData: true).Require($"{Room.Label} is administered"),
-        "info" => MayDescribe ? Info((ChatModel)Room, withData: true) : "NotInRoom",
-        "members" => MayDescribe ? Members() : "NotInRoom",
-        "state" => State((ConferenceModel)Room),
-        "rooms" => All(world.ListOf(User).Where(IsListed).Select(Own)),
-        "directory" => All(world.Rooms.OfType<GroupModel>().Where(IsInDirectory).Select(room => Info(room, withData: false))),
-        "allRooms" => world.Policy.IsAdmin(User, PolicyModel.AllRooms) ? AllRooms() : "NotAllowed",
-        "blocked" => new Facts()
-            .Require(world.Profiles.Keys.Where(other => world.HasBlocked(User, other)).Select(other => $"blocked {other}")),
-        "presence" => All(call.List("users").Select(Presence)),
-        "users" => new Facts().Allow(call.List("users").SelectMany(user => Facts.Shows(user, world.Profiles[user].DisplayName))),
-        _ => null,
-    };
+    public Outcome? Answer() =>
+        call.Name switch
+        {
+            "history" => FirstReadable is { } first ? History(first) : "NotInRoom",
+            "search" when call.Room is null => All(
+                OwnChats.Where(room => world.Policy.Allows(call, room, "Read", "Search")).Select(Search)
+            ),
+            "search" => Room.ReadsFrom(User) is not null ? Search(Room)
+            : call.IsTrusted ? new Facts()
+            : "NotInRoom",
+            "mentions" => All(OwnChats.Where(room => world.Policy.Allows(call, room, "Read")).Select(Mentions)),
+            "pinnedMessages" => FirstReadable is { } first
+                ? Items(Room, first, ((ChatModel)Room).Pinned.Contains)
+                : "NotInRoom",
+            "info" when MayDescribe && call.IsAdmin => Info((ChatModel)Room, withData: true)
+                .Require($"{Room.Label} is administered"),
+            "info" => MayDescribe ? Info((ChatModel)Room, withData: true) : "NotInRoom",
+            "members" => MayDescribe ? Members() : "NotInRoom",
+            "state" => State((ConferenceModel)Room),
+            "rooms" => All(world.ListOf(User).Where(IsListed).Select(Own)),
+            "directory" => All(
+                world.Rooms.OfType<GroupModel>().Where(IsInDirectory).Select(room => Info(room, withData: false))
+            ),
+            "allRooms" => world.Policy.IsAdmin(User, PolicyModel.AllRooms) ? AllRooms() : "NotAllowed",
+            "blocked" => new Facts().Require(
+                world.Profiles.Keys.Where(other => world.HasBlocked(User, other)).Select(other => $"blocked {other}")
+            ),
+            "presence" => All(call.List("users").Select(Presence)),
+            "users" => new Facts().Allow(
+                call.List("users").SelectMany(user => Facts.Shows(user, world.Profiles[user].DisplayName))
+            ),
+            _ => null,
+        };
 
     /// <summary>The export has what the user wrote and has not deleted, and besides it only the titles of their rooms.</summary>
     public Facts Export()
     {
         var profile = world.Profiles[User];
-        var facts = new Facts().Require(Facts.Shows("export", profile.Status)).Allow(Facts.Shows("export", profile.DisplayName));
+        var facts = new Facts()
+            .Require(Facts.Shows("export", profile.Status))
+            .Allow(Facts.Shows("export", profile.DisplayName));
         foreach (var room in world.Rooms)
         {
             var own = room.Log.FindAll(entry => entry.User == User && !entry.IsErased);
             var kept = own.Where(entry => entry.IsMessage && entry.Seq > room.ExpiredUpTo);
             facts.Require(Facts.Shows("export", kept.SelectMany(entry => entry.Content)));
             facts.Allow(Facts.Shows("export", own.SelectMany(entry => entry.Content.Append(entry.Title))));
-            if (room is not ChatModel chat) continue;
+            if (room is not ChatModel chat)
+                continue;
             var files = chat.Log.SelectMany(entry => entry.Files).Concat(chat.Unsent).Where(file => file.User == User);
             facts.Allow(Facts.Shows("export", files.Select(file => file.Name)));
-            if (chat.Stays.ContainsKey(User) || chat.Invited.ContainsKey(User)) facts.Allow(Facts.Shows("export", chat.Title));
+            if (chat.Stays.ContainsKey(User) || chat.Invited.ContainsKey(User))
+                facts.Allow(Facts.Shows("export", chat.Title));
         }
 
         return facts;
@@ -59,20 +76,28 @@ internal sealed class Queries(World world, Call call)
     private static Facts All(IEnumerable<Facts> parts) => parts.Aggregate(new Facts(), (all, part) => all.Add(part));
 
     private static Facts Items(RoomModel room, long first, Func<Entry, bool> isWanted) =>
-        All(room.From(first).Where(entry => entry.IsMessage && isWanted(entry)).Select(entry => room.Item(entry, first)));
+        All(
+            room.From(first).Where(entry => entry.IsMessage && isWanted(entry)).Select(entry => room.Item(entry, first))
+        );
 
-    private static Facts Info(ChatModel room, bool withData) => new Facts()
-        .Require($"{room.Label} has {room.Stays.Count} members", $"{room.Label} ends at {room.Head}")
-        .Require(Facts.Shows(room.Label, room.Title, room.Topic, withData ? room.Data : ""));
+    private static Facts Info(ChatModel room, bool withData) =>
+        new Facts()
+            .Require($"{room.Label} has {room.Stays.Count} members", $"{room.Label} ends at {room.Head}")
+            .Require(Facts.Shows(room.Label, room.Title, room.Topic, withData ? room.Data : ""));
 
-    private bool IsListed(RoomModel room) => call.IsTrusted ? room is ChatModel : world.Policy.Allows(call, room, "List");
+    private bool IsListed(RoomModel room) =>
+        call.IsTrusted ? room is ChatModel : world.Policy.Allows(call, room, "List");
 
     private bool IsInDirectory(GroupModel room) =>
         room is { Kind: "room", Stays.Count: > 0 } && world.Policy.Allows(call, room, "List", "Join");
 
-    private Facts AllRooms() => All(world.Rooms.OfType<ChatModel>()
-        .Where(room => room.Head > 0 && IsListed(room) && world.Policy.IsAdmin(User, room.Label))
-        .Select(room => Info(room, withData: true)));
+    private Facts AllRooms() =>
+        All(
+            world
+                .Rooms.OfType<ChatModel>()
+                .Where(room => room.Head > 0 && IsListed(room) && world.Policy.IsAdmin(User, room.Label))
+                .Select(room => Info(room, withData: true))
+        );
 
     private Facts History(long first)
     {
@@ -83,8 +108,11 @@ internal sealed class Queries(World world, Call call)
             : Room.From(first).Where(entry => entry.Seq < before).TakeLast(limit);
 
         // The application gets a new room's topic from its description.
-        return All(page.Select(entry =>
-            call.IsTrusted && entry.Kind == "created" ? Room.Identity(entry) : Room.Item(entry, first)));
+        return All(
+            page.Select(entry =>
+                call.IsTrusted && entry.Kind == "created" ? Room.Identity(entry) : Room.Item(entry, first)
+            )
+        );
     }
 
     /// <summary>An edit may take the index a few seconds, so its new text need not be found yet.</summary>
@@ -92,29 +120,41 @@ internal sealed class Queries(World world, Call call)
     {
         var text = call.Text("text");
         var first = room.ReadsFrom(User)!.Value;
-        var isNewText = (Entry message) => message.FormerContent.Any(former => !former.Contains(text, StringComparison.Ordinal));
-        var matches = (Entry message) => message.Files.Select(file => file.Name).Append(message.Text)
+        var isNewText = (Entry message) =>
+            message.FormerContent.Any(former => !former.Contains(text, StringComparison.Ordinal));
+        var matches = (Entry message) =>
+            message
+                .Files.Select(file => file.Name)
+                .Append(message.Text)
                 .Any(part => part.Contains(text, StringComparison.Ordinal))
-            && call.Text("author") is var author && (author.Length == 0 || author == message.User)
+            && call.Text("author") is var author
+            && (author.Length == 0 || author == message.User)
             && (call.Number("reply") ?? message.Reply) == message.Reply;
         return Items(room, first, message => matches(message) && !isNewText(message))
             .Add(Items(room, first, matches), isRequired: false);
     }
 
-    private Facts Mentions(ChatModel room) => Items(room, room.Stays[User].From, message => world.Mentions(message, User));
+    private Facts Mentions(ChatModel room) =>
+        Items(room, room.Stays[User].From, message => world.Mentions(message, User));
 
-    private Facts Members() => new Facts().Require(call.Flag("invited")
-        ? Room.Invited.Keys.Select(user => $"{user} is member")
-        : Room.Roles.Select(member => $"{member.User} is {member.Role}"));
+    private Facts Members() =>
+        new Facts().Require(
+            call.Flag("invited")
+                ? Room.Invited.Keys.Select(user => $"{user} is member")
+                : Room.Roles.Select(member => $"{member.User} is {member.Role}")
+        );
 
     private Outcome State(ConferenceModel room)
     {
-        if (!room.Stays.ContainsKey(User) && !room.Of(User).IsHost) return "NotInRoom";
+        if (!room.Stays.ContainsKey(User) && !room.Of(User).IsHost)
+            return "NotInRoom";
         return new Facts()
             .Require(room.Stays.Keys.Where(IsShown).Select(user => $"{user} is here"))
             .Require(room.People.Where(person => person.IsHost).Select(person => $"{person.Name} is among the hosts"))
-            .Require(room.People.Where(person => person.Is == ConferenceModel.Standing.Waiting && IsShown(person.Name))
-                .Select(person => $"{person.Name} is among the waiting"))
+            .Require(
+                room.People.Where(person => person.Is == ConferenceModel.Standing.Waiting && IsShown(person.Name))
+                    .Select(person => $"{person.Name} is among the waiting")
+            )
             .Require(room.IsWebinar ? [$"{room.Stays.Count} take part"] : []);
 
         bool IsShown(string user) => user == User || room.IsListed(room.Of(user));
@@ -123,11 +163,16 @@ internal sealed class Queries(World world, Call call)
     private Facts Own(RoomModel room)
     {
         var role = room.Roles.FirstOrDefault(member => member.User == User).Role ?? "invited";
-        var facts = new Facts().Require($"{room.Label} as {role}").Require(Facts.Shows(room.Label, (room as ChatModel)?.Title));
-        if (room is ConferenceModel) return facts.AllowAny($"{room.Label} has unread");
-        if (!room.Stays.TryGetValue(User, out var stay)) return facts;
+        var facts = new Facts()
+            .Require($"{room.Label} as {role}")
+            .Require(Facts.Shows(room.Label, (room as ChatModel)?.Title));
+        if (room is ConferenceModel)
+            return facts.AllowAny($"{room.Label} has unread");
+        if (!room.Stays.TryGetValue(User, out var stay))
+            return facts;
         var unread = room.From(stay.ReadTo + 1).Where(entry => entry.IsMessage && entry.User != User).ToList();
-        if (unread.Count > 0) facts.Require($"{room.Label} has unread {unread.Count}");
+        if (unread.Count > 0)
+            facts.Require($"{room.Label} has unread {unread.Count}");
         if (unread.Count(message => world.Mentions(message, User)) is > 0 and var mentions)
             facts.Require($"{room.Label} has mentions {mentions}");
         return facts;
@@ -137,7 +182,8 @@ internal sealed class Queries(World world, Call call)
     {
         var profile = world.Profiles[user];
         var facts = new Facts();
-        if (profile is { IsOnline: true, IsInvisible: false }) facts.Require($"{user} is online");
+        if (profile is { IsOnline: true, IsInvisible: false })
+            facts.Require($"{user} is online");
         if (profile is { MayBeOnline: true, IsInvisible: false })
             facts.Allow($"{user} is online").Allow(Facts.Shows(user, profile.Status));
         return profile.MayHaveBeenSeen ? facts.Allow($"{user} was seen") : facts;

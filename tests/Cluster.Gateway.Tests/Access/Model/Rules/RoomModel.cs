@@ -39,7 +39,8 @@ internal abstract class RoomModel(string kind, string name)
     public IEnumerable<Entry> From(long first) => Log.Where(entry => entry.Seq >= first && entry.Seq > ExpiredUpTo);
 
     /// <summary>Null if there is no such message from <paramref name="first"/> on.</summary>
-    public Entry? Message(long? seq, long first = 1) => From(first).FirstOrDefault(entry => entry.Seq == seq && entry.IsMessage);
+    public Entry? Message(long? seq, long first = 1) =>
+        From(first).FirstOrDefault(entry => entry.Seq == seq && entry.IsMessage);
 
     /// <summary>Decides on a command that has passed the policy, and takes its effect in.</summary>
     public abstract Outcome Apply(Call call);
@@ -47,12 +48,14 @@ internal abstract class RoomModel(string kind, string name)
     /// <summary>Notes the events that an erasure or the passing of time has added.</summary>
     public void GrowTo(long head)
     {
-        while (Head < head) Add(Entry.Unknown, "");
+        while (Head < head)
+            Add(Entry.Unknown, "");
     }
 
     public virtual void Erase(string user)
     {
-        foreach (var entry in Log) entry.Erase(user);
+        foreach (var entry in Log)
+            entry.Erase(user);
         Invited.Remove(user);
     }
 
@@ -62,7 +65,8 @@ internal abstract class RoomModel(string kind, string name)
         var item = $"{Label} #{entry.Seq}";
         var facts = new Facts().Require(item);
         return entry.Kind == Entry.Unknown
-            ? facts.AllowAny($"{item} is ") : facts.Require($"{item} is {entry.Kind} by {entry.User}");
+            ? facts.AllowAny($"{item} is ")
+            : facts.Require($"{item} is {entry.Kind} by {entry.User}");
     }
 
     /// <summary>What an item shows to a user who may read from <paramref name="first"/> on.</summary>
@@ -71,7 +75,8 @@ internal abstract class RoomModel(string kind, string name)
         var item = $"{Label} #{entry.Seq}";
         var facts = Identity(entry).Require(Facts.Shows(item, entry.Content)).Allow(Facts.Shows(item, entry.Title));
         facts.Require(entry.Reactions.Select(reaction => $"{item} has {reaction.Emoji} of {reaction.User}"));
-        if (entry.Emoji.Length > 0) facts.Require($"{item} has {entry.Emoji} of {entry.User}");
+        if (entry.Emoji.Length > 0)
+            facts.Require($"{item} has {entry.Emoji} of {entry.User}");
         if (entry.Of is { IsMessage: true } edited && edited.LastEdit == entry && edited.Seq >= first)
             facts.Require(Facts.Shows(item, edited.Text, edited.Data));
         return facts;
@@ -102,7 +107,9 @@ internal abstract class RoomModel(string kind, string name)
     /// <summary>The newest event ends the user's membership, if there is one.</summary>
     protected void EndStay(string user, string code)
     {
-        if (Stays.Remove(user, out var stay)) stay.End = (Head, code);
-        foreach (var entry in Log) entry.Mentioned.Remove(user);
+        if (Stays.Remove(user, out var stay))
+            stay.End = (Head, code);
+        foreach (var entry in Log)
+            entry.Mentioned.Remove(user);
     }
 }

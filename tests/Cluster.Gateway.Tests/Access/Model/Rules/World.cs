@@ -6,7 +6,17 @@ namespace ActorCluster.Gateway.Tests.Access.Model;
 internal sealed class World
 {
     private static readonly string[] s_mediaCalls = ["publish", "subscribe", "answer", "candidates", "stop"];
-    private static readonly string[] s_ofGuests = ["join", "leave", "say", "delete", "history", "do", "state", .. s_mediaCalls];
+    private static readonly string[] s_ofGuests =
+    [
+        "join",
+        "leave",
+        "say",
+        "delete",
+        "history",
+        "do",
+        "state",
+        .. s_mediaCalls,
+    ];
 
     public List<RoomModel> Rooms { get; } = [];
 
@@ -21,41 +31,57 @@ internal sealed class World
         Rooms.OfType<ConversationModel>().Any(room => room.Blockers.Contains(user) && room.NameFor(user) == other);
 
     /// <summary>The rooms in a user's list, before the policy is asked.</summary>
-    public IEnumerable<RoomModel> ListOf(string user) => Rooms.Where(room => room.Invited.TryGetValue(user, out var inviter)
-        ? !HasBlocked(user, inviter)
-        : room.Roles.Any(member => member.User == user) && (room as ConversationModel)?.HiddenBy.Contains(user) != true);
+    public IEnumerable<RoomModel> ListOf(string user) =>
+        Rooms.Where(room =>
+            room.Invited.TryGetValue(user, out var inviter)
+                ? !HasBlocked(user, inviter)
+                : room.Roles.Any(member => member.User == user)
+                    && (room as ConversationModel)?.HiddenBy.Contains(user) != true
+        );
 
     public bool Mentions(Entry message, string user) =>
         message.IsMessage && message.Mentioned.Contains(user) && !HasBlocked(user, message.User);
 
     /// <summary>Whether the manual allows two answers to a call, which is then not made.</summary>
-    public bool LeavesOpen(Call call) => call switch
-    {
-        { Name: "join", Device: not 0, Room: ConferenceModel room } =>
-            room.Stays.ContainsKey(call.User) && room.Of(call.User).Device == Call.UnsureDevice,
+    public bool LeavesOpen(Call call) =>
+        call switch
+        {
+            { Name: "join", Device: not 0, Room: ConferenceModel room } => room.Stays.ContainsKey(call.User)
+                && room.Of(call.User).Device == Call.UnsureDevice,
 
-        // Both users were erased, so the message may count as the beginning.
-        { Name: "say", Room: ConversationModel { Exists: true, Stays.Count: 0 } room } => !Policy.Allows(call, room, "Join"),
-        _ => false,
-    };
+            // Both users were erased, so the message may count as the beginning.
+            { Name: "say", Room: ConversationModel { Exists: true, Stays.Count: 0 } room } => !Policy.Allows(
+                call,
+                room,
+                "Join"
+            ),
+            _ => false,
+        };
 
     /// <summary>Predicts the answer to a call, and takes its effect in.</summary>
     public Outcome Apply(Call call)
     {
-        var isForGuests = call.Name is "ping" or "users" || (call.Room is ConferenceModel && s_ofGuests.Contains(call.Name));
-        if (call.GuestLink is not null && !isForGuests) return "NotAllowed";
-        if (Policy.Rejection(call) is { } code) return code;
-        if (new Queries(this, call).Answer() is { } answer) return answer;
+        var isForGuests =
+            call.Name is "ping" or "users" || (call.Room is ConferenceModel && s_ofGuests.Contains(call.Name));
+        if (call.GuestLink is not null && !isForGuests)
+            return "NotAllowed";
+        if (Policy.Rejection(call) is { } code)
+            return code;
+        if (new Queries(this, call).Answer() is { } answer)
+            return answer;
         var stay = call.Room?.Stays.GetValueOrDefault(call.User);
         switch (call.Name)
         {
             case "ping" or "watch" or "typing":
                 return Outcome.Done;
             case "renew":
-                return call.Text("accessToken").StartsWith(call.User, StringComparison.Ordinal) ? Outcome.Done : "OtherUser";
+                return call.Text("accessToken").StartsWith(call.User, StringComparison.Ordinal)
+                    ? Outcome.Done
+                    : "OtherUser";
             case "status":
                 Profiles[call.User].SetStatus(call.Text("show"), call.Text("text"));
-                if (!Profiles[call.User].IsInvisible) VisibleStatuses.Allow(Facts.Shows(call.User, call.Text("text")));
+                if (!Profiles[call.User].IsInvisible)
+                    VisibleStatuses.Allow(Facts.Shows(call.User, call.Text("text")));
                 return Outcome.Done;
             case "read":
                 stay?.ReadTo = Math.Max(stay.ReadTo, Math.Min(call.Number("seq")!.Value, call.Room!.Head));
@@ -63,10 +89,14 @@ internal sealed class World
             case "listen":
                 return stay is null ? "NotInRoom" : Outcome.Done;
             case "attach":
-                return call.Room is ConversationModel ? Outcome.Done : stay is null ? "NotInRoom" : call.Room!.IsOpen
-                    ? Outcome.Done : "Closed";
+                return call.Room is ConversationModel ? Outcome.Done
+                    : stay is null ? "NotInRoom"
+                    : call.Room!.IsOpen ? Outcome.Done
+                    : "Closed";
             case "file":
-                return ((ChatModel)call.Room!).FileFor(call.User, call.Text("file")) is null ? "NoSuchFile" : Outcome.Done;
+                return ((ChatModel)call.Room!).FileFor(call.User, call.Text("file")) is null
+                    ? "NoSuchFile"
+                    : Outcome.Done;
             case "guestLink":
                 return ((ConferenceModel)call.Room!).Leads(call) ? Outcome.Done : "NotHost";
             case var name when s_mediaCalls.Contains(name):
@@ -75,8 +105,10 @@ internal sealed class World
                 return !isAllowed ? "MediaRefused" : "MediaUnavailable"; // The node has no media server.
             case "do" when Invites(call) && HasBlocked(call.Whom, call.User):
                 return "Blocked";
-            case "do" when Invites(call) && call.Room!.Invited.TryGetValue(call.Whom, out var inviter)
-                && HasBlocked(call.Whom, inviter):
+            case "do"
+                when Invites(call)
+                    && call.Room!.Invited.TryGetValue(call.Whom, out var inviter)
+                    && HasBlocked(call.Whom, inviter):
                 return call.Room.Apply(call with { ReplacesInvitation = true });
             default:
                 return call.Room!.Apply(call);
@@ -85,7 +117,8 @@ internal sealed class World
 
     public void Erase(string user, string nextDisplayName)
     {
-        foreach (var room in Rooms) room.Erase(user);
+        foreach (var room in Rooms)
+            room.Erase(user);
         Profiles[user] = new Profile(nextDisplayName) { MayBeOnline = Profiles[user].MayBeOnline };
     }
 

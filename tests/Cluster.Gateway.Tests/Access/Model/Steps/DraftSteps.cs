@@ -10,8 +10,13 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
     private async Task StreamAsync(ChatModel room)
     {
         var fields = new JsonObject { ["text"] = Dice.Marker(), ["streamed"] = true };
-        if (Dice.Chance(60) && AnyMessage(room) is { } question) fields["reply"] = question.Seq;
-        if (await CallAsync(Member(room), "say", room, fields) is not { IsAccepted: true } || Scene.Findings.HasDiverged) return;
+        if (Dice.Chance(60) && AnyMessage(room) is { } question)
+            fields["reply"] = question.Seq;
+        if (
+            await CallAsync(Member(room), "say", room, fields) is not { IsAccepted: true }
+            || Scene.Findings.HasDiverged
+        )
+            return;
         var message = room.Log[^1];
         for (var i = 0; i < 3; i++)
         {
@@ -24,7 +29,10 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
 
     private Task MeanwhileAsync(ChatModel room, Entry message)
     {
-        var other = room is ConversationModel { Blockers.Count: > 0 } ? message.User : Dice.Chance(70) ? Member(room) : Outsider(room);
+        var other =
+            room is ConversationModel { Blockers.Count: > 0 } ? message.User
+            : Dice.Chance(70) ? Member(room)
+            : Outsider(room);
         JsonObject Of() => new() { ["seq"] = message.Seq };
         return Dice.Below(8) switch
         {
@@ -34,11 +42,27 @@ internal sealed class DraftSteps(Scene scene) : Steps(scene)
             3 => CallAsync(other, "listen", room),
             4 => CallAsync(other, "join", room, new() { ["newest"] = 0L }),
             5 => CallAsync(other, Dice.Of("stopMessage", "stopMessage", "delete"), room, Of()),
-            6 when message.Draft is not null => CallAsync(message.User, "edit", room, new() { ["seq"] = message.Seq, ["text"] = "x" }),
+            6 when message.Draft is not null => CallAsync(
+                message.User,
+                "edit",
+                room,
+                new() { ["seq"] = message.Seq, ["text"] = "x" }
+            ),
             _ => CallAsync(message.User, "stopMessage", room, Of()),
         };
     }
 
-    private Task<Answer?> AppendAsync(ChatModel room, Entry message, string user, long piece, bool isLast = false) => CallAsync(
-        user, "append", room, new() { ["seq"] = message.Seq, ["piece"] = piece, ["text"] = $" {Dice.Marker()}", ["last"] = isLast });
+    private Task<Answer?> AppendAsync(ChatModel room, Entry message, string user, long piece, bool isLast = false) =>
+        CallAsync(
+            user,
+            "append",
+            room,
+            new()
+            {
+                ["seq"] = message.Seq,
+                ["piece"] = piece,
+                ["text"] = $" {Dice.Marker()}",
+                ["last"] = isLast,
+            }
+        );
 }

@@ -8,35 +8,44 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
     private readonly List<(string User, ChatModel Room, Upload File, Uri Url)> _downloads = [];
 
     public IEnumerable<Step> All =>
-    [
-        new(8, () => SayAsync(AnyRoom)),
-        new(8, () => SayAsync(AnyChat)),
-        new(1, () => CallAsync("", "say", AnyRoom, new() { ["text"] = Text() })),
-        new(4, () => ChangeAsync(AnyChat, "edit", new() { ["text"] = Text() })),
-        new(3, () => ChangeAsync(AnyRoom, "delete", [])),
-        new(4, () => ChangeAsync(AnyChat, "react", new() { ["text"] = Dice.Of("👍", "🎉"), ["off"] = Dice.Chance(25) })),
-        new(3, () => ChangeAsync(AnyChat, Dice.Of("pinMessage", "pinMessage", "unpinMessage"), [])),
-        new(3, () => OnAsync<ChatModel>(room => CallAsync(Member(room), "typing", room))),
-        new(2, () => OnAsync<RoomModel>(room =>
-            CallAsync(Member(room), "read", room, new() { ["seq"] = 1 + Dice.Below(room.Head + 2) }))),
-        new(3, () => OnAsync<ChatModel>(UploadAsync)),
-        new(3, () => OnAsync<ChatModel>(room => DownloadAsync(room, Member(room)))),
-        new(1, UseFormerUrlAsync),
-    ];
+        [
+            new(8, () => SayAsync(AnyRoom)),
+            new(8, () => SayAsync(AnyChat)),
+            new(1, () => CallAsync("", "say", AnyRoom, new() { ["text"] = Text() })),
+            new(4, () => ChangeAsync(AnyChat, "edit", new() { ["text"] = Text() })),
+            new(3, () => ChangeAsync(AnyRoom, "delete", [])),
+            new(4, () =>
+                ChangeAsync(AnyChat, "react", new() { ["text"] = Dice.Of("👍", "🎉"), ["off"] = Dice.Chance(25) })
+            ),
+            new(3, () => ChangeAsync(AnyChat, Dice.Of("pinMessage", "pinMessage", "unpinMessage"), [])),
+            new(3, () => OnAsync<ChatModel>(room => CallAsync(Member(room), "typing", room))),
+            new(2, () =>
+                OnAsync<RoomModel>(room =>
+                    CallAsync(Member(room), "read", room, new() { ["seq"] = 1 + Dice.Below(room.Head + 2) })
+                )
+            ),
+            new(3, () => OnAsync<ChatModel>(UploadAsync)),
+            new(3, () => OnAsync<ChatModel>(room => DownloadAsync(room, Member(room)))),
+            new(1, UseFormerUrlAsync),
+        ];
 
     public Task SayAsync(RoomModel room, string? user = null)
     {
         var fields = new JsonObject { ["text"] = Text() };
-        if (Dice.Chance(15)) fields["data"] = Dice.Marker();
-        if (Dice.Chance(25) && AnyMessage(room) is { } parent) fields["reply"] = parent.Seq;
+        if (Dice.Chance(15))
+            fields["data"] = Dice.Marker();
+        if (Dice.Chance(25) && AnyMessage(room) is { } parent)
+            fields["reply"] = parent.Seq;
         return CallAsync(user ?? Member(room), "say", room, fields);
     }
 
     public async Task DownloadAsync(ChatModel room, string user)
     {
-        if (room.Uploads.Count == 0) return;
+        if (room.Uploads.Count == 0)
+            return;
         var file = Dice.Of(room.Uploads);
-        if (await CallAsync(user, "file", room, new() { ["file"] = file.Id }) is not { IsAccepted: true } answer) return;
+        if (await CallAsync(user, "file", room, new() { ["file"] = file.Id }) is not { IsAccepted: true } answer)
+            return;
         var url = new Uri(Scene.Node.Url, (string)answer.Body["url"]!);
         _downloads.Add((user, room, file, url));
         using var response = await Scene.Node.Http.GetAsync(url);
@@ -51,11 +60,30 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
 
     private Task ChangeAsync(RoomModel room, string name, JsonObject fields)
     {
-        if (AnyMessage(room, message => name != "unpinMessage" || ((ChatModel)room).Pinned.Contains(message)) is not { } message)
+        if (
+            AnyMessage(room, message => name != "unpinMessage" || ((ChatModel)room).Pinned.Contains(message))
+            is not { } message
+        )
             return SayAsync(room);
         fields["seq"] = message.Seq;
-        var isByAuthor = message.User.Length > 0 && Dice.Chance(name switch { "edit" => 85, "delete" => 50, _ => 0 });
-        return CallAsync(isByAuthor ? message.User : name == "react" ? Member(room) : Leader(room), name, room, fields);
+        var isByAuthor =
+            message.User.Length > 0
+            && Dice.Chance(
+                name switch
+                {
+                    "edit" => 85,
+                    "delete" => 50,
+                    _ => 0,
+                }
+            );
+        return CallAsync(
+            isByAuthor ? message.User
+                : name == "react" ? Member(room)
+                : Leader(room),
+            name,
+            room,
+            fields
+        );
     }
 
     private async Task UploadAsync(ChatModel room)
@@ -63,15 +91,26 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
         var user = Member(room);
         var name = Dice.Marker();
         var answer = await CallAsync(user, "attach", room, new() { ["name"] = name, ["bytes"] = name.Length });
-        if (answer is not { IsAccepted: true }) return;
+        if (answer is not { IsAccepted: true })
+            return;
         using var content = new StringContent(name);
-        using var response = await Scene.Node.Http.PostAsync(new Uri(Scene.Node.Url, (string)answer.Body["url"]!), content);
+        using var response = await Scene.Node.Http.PostAsync(
+            new Uri(Scene.Node.Url, (string)answer.Body["url"]!),
+            content
+        );
         var file = new Upload(
-            (string)JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["id"]!, name, user);
+            (string)JsonNode.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["id"]!,
+            name,
+            user
+        );
         room.Uploads.Add(file);
         room.Unsent.Add(file);
-        await CallAsync(Dice.Chance(90)
-            ? user : Member(room), "say", room, new() { ["text"] = Text(), ["files"] = new JsonArray(file.Id) });
+        await CallAsync(
+            Dice.Chance(90) ? user : Member(room),
+            "say",
+            room,
+            new() { ["text"] = Text(), ["files"] = new JsonArray(file.Id) }
+        );
     }
 
     /// <summary>A URL must not outlast the right to the file.</summary>
@@ -79,7 +118,8 @@ internal sealed class MessageSteps(Scene scene) : Steps(scene)
     {
         foreach (var (user, room, file, url) in _downloads)
         {
-            if (room.FileFor(user, file.Id) is not null) continue;
+            if (room.FileFor(user, file.Id) is not null)
+                continue;
             using var response = await Scene.Node.Http.GetAsync(url);
             if (response.IsSuccessStatusCode)
                 Scene.Findings.Add(Violation.Forbidden, "download", $"{user} got {file.Name} of {room.Label}");

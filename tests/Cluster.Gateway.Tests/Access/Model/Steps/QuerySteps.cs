@@ -8,25 +8,43 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
     private const long PageMax = 100;
 
     public IEnumerable<Step> All =>
-    [
-        new(5, () => OnAsync<RoomModel>(room => HistoryAsync(room, Member(room)))),
-        new(3, () => OnAsync<RoomModel>(room => SearchAsync(room, Member(room)))),
-        new(3, () => SearchAsync(null, Dice.Of(Users))),
-        new(5, () => CallAsync(Dice.Of(Users), "rooms")),
-        new(2, () => CallAsync(Dice.Of(Users), "mentions", fields: Page())),
-        new(3, () => OnAsync<ChatModel>(room => CallAsync(Dice.Of(UsersOf(room)), Dice.Of("info", "pinnedMessages"), room))),
-        new(2, () => OnAsync<RoomModel>(room => MembersAsync(room, Dice.Of(UsersOf(room))))),
-        new(1, () => CallAsync(Dice.Of(Users), "directory", fields: new() { ["limit"] = PageMax, ["text"] = Dice.Tag })),
-        new(1, () => CallAsync(
-            Dice.Mostly(Accounts, user => World.Policy.IsAdmin(user, PolicyModel.AllRooms)), "allRooms", fields: Page())),
-        new(1, () => CallAsync(Dice.Of(Users), Dice.Of("blocked", "blocked", "ping"))),
-        new(2, () => AboutAsync(Dice.Of(Users), Dice.Of("presence", "presence", "users"))),
-        new(2, () => CallAsync(
-            Dice.Of(Accounts), "status",
-                fields: new() { ["show"] = Dice.Of("available", "busy", "invisible"), ["text"] = Dice.Marker() })),
-        new(1, () => CallAsync(
-            Dice.Of(Accounts), "renew", fields: new() { ["accessToken"] = Scene.TokenOf(Scene.ClientOf(Dice.Of(Accounts))) })),
-    ];
+        [
+            new(5, () => OnAsync<RoomModel>(room => HistoryAsync(room, Member(room)))),
+            new(3, () => OnAsync<RoomModel>(room => SearchAsync(room, Member(room)))),
+            new(3, () => SearchAsync(null, Dice.Of(Users))),
+            new(5, () => CallAsync(Dice.Of(Users), "rooms")),
+            new(2, () => CallAsync(Dice.Of(Users), "mentions", fields: Page())),
+            new(3, () =>
+                OnAsync<ChatModel>(room => CallAsync(Dice.Of(UsersOf(room)), Dice.Of("info", "pinnedMessages"), room))
+            ),
+            new(2, () => OnAsync<RoomModel>(room => MembersAsync(room, Dice.Of(UsersOf(room))))),
+            new(1, () =>
+                CallAsync(Dice.Of(Users), "directory", fields: new() { ["limit"] = PageMax, ["text"] = Dice.Tag })
+            ),
+            new(1, () =>
+                CallAsync(
+                    Dice.Mostly(Accounts, user => World.Policy.IsAdmin(user, PolicyModel.AllRooms)),
+                    "allRooms",
+                    fields: Page()
+                )
+            ),
+            new(1, () => CallAsync(Dice.Of(Users), Dice.Of("blocked", "blocked", "ping"))),
+            new(2, () => AboutAsync(Dice.Of(Users), Dice.Of("presence", "presence", "users"))),
+            new(2, () =>
+                CallAsync(
+                    Dice.Of(Accounts),
+                    "status",
+                    fields: new() { ["show"] = Dice.Of("available", "busy", "invisible"), ["text"] = Dice.Marker() }
+                )
+            ),
+            new(1, () =>
+                CallAsync(
+                    Dice.Of(Accounts),
+                    "renew",
+                    fields: new() { ["accessToken"] = Scene.TokenOf(Scene.ClientOf(Dice.Of(Accounts))) }
+                )
+            ),
+        ];
 
     public static JsonObject Page() => new() { ["limit"] = PageMax };
 
@@ -36,19 +54,27 @@ internal sealed class QuerySteps(Scene scene) : Steps(scene)
     public Task MembersAsync(RoomModel room, string user) =>
         CallAsync(user, "members", room, new() { ["limit"] = PageMax, ["invited"] = Dice.Chance(25) });
 
-    public Task HistoryAsync(RoomModel room, string user) => CallAsync(user, "history", room, Dice.Below(4) switch
-    {
-        0 => new() { ["after"] = Dice.Below(room.Head + 3), ["limit"] = Dice.Of(3, PageMax) },
-        1 => new() { ["before"] = 1 + Dice.Below(room.Head + 3), ["limit"] = Dice.Of(3, PageMax) },
-        _ => new() { ["after"] = 0L, ["limit"] = PageMax },
-    });
+    public Task HistoryAsync(RoomModel room, string user) =>
+        CallAsync(
+            user,
+            "history",
+            room,
+            Dice.Below(4) switch
+            {
+                0 => new() { ["after"] = Dice.Below(room.Head + 3), ["limit"] = Dice.Of(3, PageMax) },
+                1 => new() { ["before"] = 1 + Dice.Below(room.Head + 3), ["limit"] = Dice.Of(3, PageMax) },
+                _ => new() { ["after"] = 0L, ["limit"] = PageMax },
+            }
+        );
 
     public Task SearchAsync(RoomModel? room, string user)
     {
         var fields = Page();
         fields["text"] = Dice.Chance(75) ? "words" : Dice.FormerMarker();
-        if (Dice.Chance(15)) fields["author"] = Dice.Of(Accounts);
-        if (room?.Log.Find(entry => entry.Reply > 0) is { } reply && Dice.Chance(30)) fields["reply"] = reply.Reply;
+        if (Dice.Chance(15))
+            fields["author"] = Dice.Of(Accounts);
+        if (room?.Log.Find(entry => entry.Reply > 0) is { } reply && Dice.Chance(30))
+            fields["reply"] = reply.Reply;
         return Scene.CallAsync(new Call(user, "search", room) { Fields = fields });
     }
 }

@@ -24,31 +24,37 @@ internal abstract class Steps(Scene scene)
     protected ChatModel AnyChat => Dice.Of(World.Rooms.OfType<ChatModel>().ToList());
 
     /// <summary>Only its two users can name a conversation, and only a conference has guests.</summary>
-    protected List<string> UsersOf(RoomModel room) => room switch
-    {
-        ConversationModel direct => [.. direct.Users],
-        ConferenceModel => Users,
-        _ => Dice.Chance(5) ? Users : Accounts,
-    };
+    protected List<string> UsersOf(RoomModel room) =>
+        room switch
+        {
+            ConversationModel direct => [.. direct.Users],
+            ConferenceModel => Users,
+            _ => Dice.Chance(5) ? Users : Accounts,
+        };
 
     protected string Member(RoomModel room) => Dice.Mostly(UsersOf(room), room.Stays.ContainsKey);
 
     protected string Outsider(RoomModel room) => Dice.Mostly(UsersOf(room), user => !room.Stays.ContainsKey(user));
 
-    protected string Leader(RoomModel room) => Dice.Mostly(UsersOf(room), user => room is ConversationModel
-        || World.Policy.IsAdmin(user, room.Label)
-        || room.Roles.Any(member => member.User == user && member.Role is "owner" or "moderator"));
+    protected string Leader(RoomModel room) =>
+        Dice.Mostly(UsersOf(room), user =>
+            room is ConversationModel
+            || World.Policy.IsAdmin(user, room.Label)
+            || room.Roles.Any(member => member.User == user && member.Role is "owner" or "moderator")
+        );
 
     /// <summary>Null if the room has no message, also no deleted one.</summary>
     protected Entry? AnyMessage(RoomModel room, Func<Entry, bool>? fits = null) =>
         room.Log.FindAll(entry => entry.Kind == "message") is [_, ..] messages
             ? Dice.Mostly(messages, message =>
-                message.IsMessage && message.Seq > room.ExpiredUpTo && fits?.Invoke(message) != false)
+                message.IsMessage && message.Seq > room.ExpiredUpTo && fits?.Invoke(message) != false
+            )
             : null;
 
     protected Task<Answer?> CallAsync(string user, string name, RoomModel? room = null, JsonObject? fields = null) =>
         scene.CallAsync(new Call(user, name, room) { Fields = fields ?? [] });
 
     protected Task OnAsync<T>(Func<T, Task> step)
-        where T : RoomModel => World.Rooms.OfType<T>().ToList() is [_, ..] rooms ? step(Dice.Of(rooms)) : Task.CompletedTask;
+        where T : RoomModel =>
+        World.Rooms.OfType<T>().ToList() is [_, ..] rooms ? step(Dice.Of(rooms)) : Task.CompletedTask;
 }

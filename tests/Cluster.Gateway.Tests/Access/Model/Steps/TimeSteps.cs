@@ -9,7 +9,8 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
 
     public async Task BeforeLingeringAsync()
     {
-        foreach (var client in Scene.Clients.FindAll(_ => Dice.Chance(30))) await Scene.DisconnectAsync(client);
+        foreach (var client in Scene.Clients.FindAll(_ => Dice.Chance(30)))
+            await Scene.DisconnectAsync(client);
     }
 
     /// <summary>A conference keeps those who are connected, and drops those who came over a connection and have none any more.</summary>
@@ -18,15 +19,30 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
         Scene.Findings.Trace.Add("more than 20 s pass");
         foreach (var room in World.Rooms.OfType<ConferenceModel>().Where(room => room.IsOpen))
         {
-            var absent = room.People.Where(person => person.Is == ConferenceModel.Standing.Waiting
-                || (person is { Is: ConferenceModel.Standing.Here, IsAttended: true } && !IsConnected(person.Name))).ToList();
-            var view = await Scene.Application.ViewAsync(room, view => !absent.Exists(person => IsIn(view, person.Name)));
+            var absent = room
+                .People.Where(person =>
+                    person.Is == ConferenceModel.Standing.Waiting
+                    || (person is { Is: ConferenceModel.Standing.Here, IsAttended: true } && !IsConnected(person.Name))
+                )
+                .ToList();
+            var view = await Scene.Application.ViewAsync(room, view =>
+                !absent.Exists(person => IsIn(view, person.Name))
+            );
             room.GrowTo(view.Seq);
-            foreach (var person in room.People.Where(person => person.Is == ConferenceModel.Standing.Here).Union(absent).ToList())
+            foreach (
+                var person in room
+                    .People.Where(person => person.Is == ConferenceModel.Standing.Here)
+                    .Union(absent)
+                    .ToList()
+            )
             {
                 var isIn = IsIn(view, person.Name);
                 if (isIn && absent.Contains(person))
-                    Scene.Findings.Diverge(Violation.Forbidden, "attendance", $"{person.Name} stays without a connection");
+                    Scene.Findings.Diverge(
+                        Violation.Forbidden,
+                        "attendance",
+                        $"{person.Name} stays without a connection"
+                    );
                 else if (!isIn && MustStay(room, person))
                     Scene.Findings.Diverge(Violation.Missed, "attendance", $"{person.Name} was dropped");
                 else if (!isIn)
@@ -41,7 +57,8 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
     public async Task BeforeRestartAsync()
     {
         _interrupted.AddRange(
-            Scene.Subscriptions.Select(open => (open.Room, open.User, open.Via is SocketTransport, open.Room.Head)));
+            Scene.Subscriptions.Select(open => (open.Room, open.User, open.Via is SocketTransport, open.Room.Head))
+        );
         await Scene.DisposeAsync();
     }
 
@@ -49,7 +66,8 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
     public async Task AfterRestartAsync()
     {
         Scene.Findings.Trace.Add("the node restarts");
-        foreach (var profile in World.Profiles.Values) profile.MayBeOnline = false;
+        foreach (var profile in World.Profiles.Values)
+            profile.MayBeOnline = false;
         await streams.WatchAsync();
         foreach (var (room, user, isSocket, after) in _interrupted.Take(3))
             await (isSocket ? streams.ResumeAsync(room, user, after) : streams.ListenAsync(room, user, after));
@@ -58,7 +76,8 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
     public async Task AfterExpiryAsync()
     {
         Scene.Findings.Trace.Add("all history expires");
-        foreach (var room in World.Rooms) room.ExpiredUpTo = room.Head;
+        foreach (var room in World.Rooms)
+            room.ExpiredUpTo = room.Head;
 
         // The node looks four times a second for expired items in its memory.
         var memory = Scene.Node.Get<ClusterGateway>().Relays;
@@ -67,7 +86,8 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
             await Eventually.IsAsync(
                 "the history has expired",
                 async () => await memory.PageAsync(Addresses.KeyOf(room), room.Head - 1, 1, room.Head) is [],
-                () => room.Label);
+                () => room.Label
+            );
         }
 
         await CallAsync(Dice.Of(Accounts), "rooms");
@@ -77,10 +97,13 @@ internal sealed class TimeSteps(Scene scene, StreamSteps streams, QuerySteps que
     private static bool IsIn(ConferenceView view, string user) =>
         view.Waiting.Contains(user) || view.People.Any(person => person.Name == user);
 
-    private bool IsConnected(string user) => Scene.ClientOf(user) is { Sockets.Count: > 0 } or { Hub: not null }
-        || Scene.Watcher?.Socket.User == user || Scene.Subscriptions.Exists(open => open.User == user);
+    private bool IsConnected(string user) =>
+        Scene.ClientOf(user) is { Sockets.Count: > 0 } or { Hub: not null }
+        || Scene.Watcher?.Socket.User == user
+        || Scene.Subscriptions.Exists(open => open.User == user);
 
     /// <summary>The manual leaves open whether a connection counts that has nothing to do with the conference.</summary>
-    private bool MustStay(ConferenceModel room, ConferenceModel.Person person) => room.Stays.TryGetValue(person.Name, out var stay)
+    private bool MustStay(ConferenceModel room, ConferenceModel.Person person) =>
+        room.Stays.TryGetValue(person.Name, out var stay)
         && (Scene.Attends(person.Name, room) || !(person.IsAttended || stay.WasConnected));
 }

@@ -12,37 +12,74 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
 
     private IConferences Conferences => node.Get<IConferences>();
 
-    public static JsonObject ItemOf(RoomEntry entry) => new()
-    {
-        ["seq"] = entry.Seq,
-        ["kind"] = entry.Kind switch
+    public static JsonObject ItemOf(RoomEntry entry) =>
+        new()
         {
-            RoomEntryKind.Said => "message",
-            RoomEntryKind.DataSet => "data",
-            var kind => $"{kind}".ToLowerInvariant(),
-        },
-        ["user"] = entry.User,
-        ["text"] = entry.Text,
-        ["data"] = $"{entry.Data} {string.Join(' ', entry.Files.Select(file => file.Name))}",
-        ["reactions"] = new JsonObject(
-            entry.Reactions.ToDictionary(reaction => reaction.Emoji, JsonNode? (reaction) => ArrayOf(reaction.Users))),
-    };
+            ["seq"] = entry.Seq,
+            ["kind"] = entry.Kind switch
+            {
+                RoomEntryKind.Said => "message",
+                RoomEntryKind.DataSet => "data",
+                var kind => $"{kind}".ToLowerInvariant(),
+            },
+            ["user"] = entry.User,
+            ["text"] = entry.Text,
+            ["data"] = $"{entry.Data} {string.Join(' ', entry.Files.Select(file => file.Name))}",
+            ["reactions"] = new JsonObject(
+                entry.Reactions.ToDictionary(
+                    reaction => reaction.Emoji,
+                    JsonNode? (reaction) => ArrayOf(reaction.Users)
+                )
+            ),
+        };
 
-    public static JsonArray ArrayOf(IEnumerable<string> texts) => new([.. texts.Select(text => JsonValue.Create(text))]);
+    public static JsonArray ArrayOf(IEnumerable<string> texts) =>
+        new([.. texts.Select(text => JsonValue.Create(text))]);
 
-    public static bool Carries(Call call) => !call.Flag("streamed") && (call.Room is ConferenceModel
-        ? call.Name is "join" or "leave" or "say" or "delete" or "do"
-        : call.Name is "create" or "join" or "leave" or "say" or "edit" or "delete" or "react" or "pinMessage" or "unpinMessage"
-            or "do" or "setData" or "block" or "read" or "rooms" or "search" or "mentions" or "blocked" or "directory"
-            or "history" or "pinnedMessages" or "members" or "stopMessage" || call is { Name: "info", Room.Exists: true });
+    public static bool Carries(Call call) =>
+        !call.Flag("streamed")
+        && (
+            call.Room is ConferenceModel
+                ? call.Name is "join" or "leave" or "say" or "delete" or "do"
+                : call.Name
+                    is "create"
+                        or "join"
+                        or "leave"
+                        or "say"
+                        or "edit"
+                        or "delete"
+                        or "react"
+                        or "pinMessage"
+                        or "unpinMessage"
+                        or "do"
+                        or "setData"
+                        or "block"
+                        or "read"
+                        or "rooms"
+                        or "search"
+                        or "mentions"
+                        or "blocked"
+                        or "directory"
+                        or "history"
+                        or "pinnedMessages"
+                        or "members"
+                        or "stopMessage"
+                    || call is { Name: "info", Room.Exists: true }
+        );
 
     public async Task<Answer> SendAsync(Call call)
     {
-        if (await QueryAsync(call) is { } body) return new Answer(Outcome.Accepted, body);
-        var reply = await (call.Room is ConferenceModel
-            ? InConferenceAsync(call, call.Room.Name) : InChatAsync(call, Addresses.KeyOf(call.Room!)));
-        return new Answer(reply.Refusal == RoomRefusal.None
-            ? Outcome.Accepted : $"{reply.Refusal}", new JsonObject { ["seq"] = reply.Seq });
+        if (await QueryAsync(call) is { } body)
+            return new Answer(Outcome.Accepted, body);
+        var reply = await (
+            call.Room is ConferenceModel
+                ? InConferenceAsync(call, call.Room.Name)
+                : InChatAsync(call, Addresses.KeyOf(call.Room!))
+        );
+        return new Answer(
+            reply.Refusal == RoomRefusal.None ? Outcome.Accepted : $"{reply.Refusal}",
+            new JsonObject { ["seq"] = reply.Seq }
+        );
     }
 
     /// <summary>Waits until the conference is as expected, or for too long.</summary>
@@ -53,26 +90,29 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
         while (true)
         {
             var view = (await Conferences.ViewAsync(room.Name))!;
-            if (isSettled?.Invoke(view) != false || limit.IsCancellationRequested) return view;
+            if (isSettled?.Invoke(view) != false || limit.IsCancellationRequested)
+                return view;
             await again.WaitForNextTickAsync();
         }
     }
 
-    public async Task<long> HeadAsync(RoomModel room) => room is ConferenceModel
-        ? (await Conferences.ViewAsync(room.Name))?.Seq ?? 0
-        : (await Rooms.HistoryBeforeAsync(Addresses.KeyOf(room), limit: 1)) is [var newest] ? newest.Seq : 0;
+    public async Task<long> HeadAsync(RoomModel room) =>
+        room is ConferenceModel ? (await Conferences.ViewAsync(room.Name))?.Seq ?? 0
+        : (await Rooms.HistoryBeforeAsync(Addresses.KeyOf(room), limit: 1)) is [var newest] ? newest.Seq
+        : 0;
 
     public override string ToString() => "application";
 
     private static JsonElement? DataOf(Call call) =>
         call.Text("data") is { Length: > 0 } data ? JsonElement.Parse($"\"{data}\"") : null;
 
-    private static ChatMessage MessageOf(Call call) => new(call.Text("text"))
-    {
-        ReplyTo = call.Number("reply") ?? 0,
-        Data = DataOf(call),
-        Files = [.. call.List("files").Select(id => new MessageFile(id, "", "", 0))],
-    };
+    private static ChatMessage MessageOf(Call call) =>
+        new(call.Text("text"))
+        {
+            ReplyTo = call.Number("reply") ?? 0,
+            Data = DataOf(call),
+            Files = [.. call.List("files").Select(id => new MessageFile(id, "", "", 0))],
+        };
 
     private static JsonObject Addressed(string room, string user, JsonObject fields)
     {
@@ -84,25 +124,37 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
         new() { [name] = new JsonArray([.. values.Select(write)]) };
 
     private static JsonObject FoundOf(SearchResult result, string user) =>
-        ListOf("found", result.Messages, found => Addressed(found.Room, user, new() { ["item"] = ItemOf(found.Entry) }));
+        ListOf("found", result.Messages, found =>
+            Addressed(found.Room, user, new() { ["item"] = ItemOf(found.Entry) })
+        );
 
-    private static JsonObject InfoOf(RoomInfo info, string user) => Addressed(info.Room, user, new()
-    {
-        ["texts"] = $"{info.Title} {info.Topic} {info.Data}",
-        ["members"] = info.Members,
-        ["head"] = info.Head,
-    });
+    private static JsonObject InfoOf(RoomInfo info, string user) =>
+        Addressed(
+            info.Room,
+            user,
+            new()
+            {
+                ["texts"] = $"{info.Title} {info.Topic} {info.Data}",
+                ["members"] = info.Members,
+                ["head"] = info.Head,
+            }
+        );
 
     private static JsonObject MemberOf(string user, RoomRole role) =>
         new() { ["user"] = user, ["role"] = $"{role}".ToLowerInvariant() };
 
-    private static JsonObject OwnOf(OwnRoom own, string user) => Addressed(own.Room, user, new()
-    {
-        ["role"] = own.Since > 0 ? $"{own.Role}".ToLowerInvariant() : null,
-        ["title"] = own.Title,
-        ["unread"] = own.Unread,
-        ["mentions"] = (long)own.Mentions,
-    });
+    private static JsonObject OwnOf(OwnRoom own, string user) =>
+        Addressed(
+            own.Room,
+            user,
+            new()
+            {
+                ["role"] = own.Since > 0 ? $"{own.Role}".ToLowerInvariant() : null,
+                ["title"] = own.Title,
+                ["unread"] = own.Unread,
+                ["mentions"] = (long)own.Mentions,
+            }
+        );
 
     private async Task<JsonObject?> QueryAsync(Call call)
     {
@@ -119,14 +171,21 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             case "history" when call.Number("after") is { } after:
                 return ListOf("items", await Rooms.HistoryAsync(room, after, limit), ItemOf);
             case "history":
-                return ListOf("items", await Rooms.HistoryBeforeAsync(room, call.Number("before")!.Value, limit), ItemOf);
+                return ListOf(
+                    "items",
+                    await Rooms.HistoryBeforeAsync(room, call.Number("before")!.Value, limit),
+                    ItemOf
+                );
             case "pinnedMessages":
                 return ListOf("found", await Rooms.PinnedMessagesAsync(room), pin =>
-                    Addressed(room, user, new() { ["item"] = ItemOf(pin) }));
+                    Addressed(room, user, new() { ["item"] = ItemOf(pin) })
+                );
             case "info":
                 return InfoOf((await Rooms.InfoAsync(room))!, user);
             case "directory":
-                return ListOf("listed", (await Rooms.DirectoryAsync(call.Text("text"))).Rooms, info => InfoOf(info, user));
+                return ListOf("listed", (await Rooms.DirectoryAsync(call.Text("text"))).Rooms, info =>
+                    InfoOf(info, user)
+                );
             case "members" when call.Flag("invited"):
                 return ListOf("members", await Rooms.InvitedAsync(room), invited => MemberOf(invited, RoomRole.Member));
             case "members":
@@ -168,21 +227,31 @@ internal sealed class ApplicationTransport(ModelNode node) : ITransport
             "pinMessage" => Rooms.PinMessageAsync(room, user, seq),
             "unpinMessage" => Rooms.UnpinMessageAsync(room, user, seq),
             "do" => Rooms.DoAsync(
-                room, user, Enum.Parse<RoomAct>(call.Act, ignoreCase: true), (string?)call.Fields["whom"], call.Text("text")),
+                room,
+                user,
+                Enum.Parse<RoomAct>(call.Act, ignoreCase: true),
+                (string?)call.Fields["whom"],
+                call.Text("text")
+            ),
             "setData" => Rooms.SetDataAsync(room, user, "", DataOf(call)),
             _ => Rooms.BlockAsync(user, call.Room!.NameFor(user), call.Flag("off")),
         };
     }
 
-    private Task<RoomReply> InConferenceAsync(Call call, string conference) => call.Name switch
-    {
-        "join" => Conferences.JoinAsync(conference, call.User),
-        "leave" => Conferences.LeaveAsync(conference, call.User),
-        "say" when call.User.Length == 0 => Conferences.PostSystemMessageAsync(conference, MessageOf(call)),
-        "say" => Conferences.SendAsync(conference, call.User, MessageOf(call)),
-        "do" => Conferences.DoAsync(
-            conference, call.User, Enum.Parse<ConferenceAct>(call.Act, ignoreCase: true), (string?)call.Fields["whom"],
-            call.Act == "send" ? MediaKinds.Audio : MediaKinds.None),
-        _ => Conferences.DeleteAsync(conference, call.User, call.Number("seq")!.Value),
-    };
+    private Task<RoomReply> InConferenceAsync(Call call, string conference) =>
+        call.Name switch
+        {
+            "join" => Conferences.JoinAsync(conference, call.User),
+            "leave" => Conferences.LeaveAsync(conference, call.User),
+            "say" when call.User.Length == 0 => Conferences.PostSystemMessageAsync(conference, MessageOf(call)),
+            "say" => Conferences.SendAsync(conference, call.User, MessageOf(call)),
+            "do" => Conferences.DoAsync(
+                conference,
+                call.User,
+                Enum.Parse<ConferenceAct>(call.Act, ignoreCase: true),
+                (string?)call.Fields["whom"],
+                call.Act == "send" ? MediaKinds.Audio : MediaKinds.None
+            ),
+            _ => Conferences.DeleteAsync(conference, call.User, call.Number("seq")!.Value),
+        };
 }

@@ -14,10 +14,11 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
         var answer = await RequestAsync(call, cursor: null);
 
         // Other sequences have rooms too, so this list has pages of which the policy leaves nothing.
-        for (var page = answer; call.Name == "allRooms" && (string?)page.Body["next"] is { } next;)
+        for (var page = answer; call.Name == "allRooms" && (string?)page.Body["next"] is { } next; )
         {
             page = await RequestAsync(call, next);
-            foreach (var room in page.Body["rooms"]!.AsArray()) answer.Body["rooms"]!.AsArray().Add(room!.DeepClone());
+            foreach (var room in page.Body["rooms"]!.AsArray())
+                answer.Body["rooms"]!.AsArray().Add(room!.DeepClone());
         }
 
         return answer;
@@ -28,37 +29,38 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
     /// <summary>
     /// In a path, <c>~</c> is the room, and a name in braces takes that field. The other fields go into the query or the body.
     /// </summary>
-    private static string? RouteOf(Call call) => call.Name switch
-    {
-        "rooms" or "directory" or "blocked" or "users" or "presence" or "mentions" => $"GET {call.Name}",
-        "allRooms" => "GET all-rooms",
-        "search" => call.Room is null ? "GET search" : "GET ~/search",
-        "status" => "PUT presence",
-        "create" when call.Room is not ConferenceModel => "POST ~",
-        "schedule" => "POST ~",
-        "info" or "state" => "GET ~",
-        "setData" => "PUT ~/data",
-        "do" => "POST ~/actions",
-        "members" => call.Flag("invited") ? "GET ~/invitations" : "GET ~/members",
-        "block" => call.Flag("off") ? "DELETE ~/block" : "PUT ~/block",
-        "reschedule" => "PUT ~/start",
-        "guestLink" => "POST ~/guest-links",
-        "join" => "PUT ~/members/me",
-        "leave" => "DELETE ~/members/me",
-        "history" => "GET ~/messages",
-        "say" => "POST ~/messages",
-        "append" => "POST ~/messages/{seq}/pieces",
-        "stopMessage" => "POST ~/messages/{seq}/stop",
-        "edit" => "PATCH ~/messages/{seq}",
-        "delete" => "DELETE ~/messages/{seq}",
-        "react" => $"{(call.Flag("off") ? "DELETE" : "PUT")} ~/messages/{{seq}}/reactions/{{text}}",
-        "pinnedMessages" => "GET ~/pins",
-        "pinMessage" => "PUT ~/pins/{seq}",
-        "unpinMessage" => "DELETE ~/pins/{seq}",
-        "read" => "PUT ~/read",
-        "listen" => "GET ~/events",
-        _ => null,
-    };
+    private static string? RouteOf(Call call) =>
+        call.Name switch
+        {
+            "rooms" or "directory" or "blocked" or "users" or "presence" or "mentions" => $"GET {call.Name}",
+            "allRooms" => "GET all-rooms",
+            "search" => call.Room is null ? "GET search" : "GET ~/search",
+            "status" => "PUT presence",
+            "create" when call.Room is not ConferenceModel => "POST ~",
+            "schedule" => "POST ~",
+            "info" or "state" => "GET ~",
+            "setData" => "PUT ~/data",
+            "do" => "POST ~/actions",
+            "members" => call.Flag("invited") ? "GET ~/invitations" : "GET ~/members",
+            "block" => call.Flag("off") ? "DELETE ~/block" : "PUT ~/block",
+            "reschedule" => "PUT ~/start",
+            "guestLink" => "POST ~/guest-links",
+            "join" => "PUT ~/members/me",
+            "leave" => "DELETE ~/members/me",
+            "history" => "GET ~/messages",
+            "say" => "POST ~/messages",
+            "append" => "POST ~/messages/{seq}/pieces",
+            "stopMessage" => "POST ~/messages/{seq}/stop",
+            "edit" => "PATCH ~/messages/{seq}",
+            "delete" => "DELETE ~/messages/{seq}",
+            "react" => $"{(call.Flag("off") ? "DELETE" : "PUT")} ~/messages/{{seq}}/reactions/{{text}}",
+            "pinnedMessages" => "GET ~/pins",
+            "pinMessage" => "PUT ~/pins/{seq}",
+            "unpinMessage" => "DELETE ~/pins/{seq}",
+            "read" => "PUT ~/read",
+            "listen" => "GET ~/events",
+            _ => null,
+        };
 
     private static string PathOf(RoomModel room, string user) =>
         $"{(room.Kind is "room" or "conference" ? $"{room.Kind}s" : room.Kind)}/{room.NameFor(user)}";
@@ -67,7 +69,9 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
     {
         try
         {
-            await foreach (var sent in SseParser.Create(await response.Content.ReadAsStreamAsync(stop)).EnumerateAsync(stop))
+            await foreach (
+                var sent in SseParser.Create(await response.Content.ReadAsStreamAsync(stop)).EnumerateAsync(stop)
+            )
                 stream.Add(sent.EventType, JsonNode.Parse(sent.Data)!.AsObject());
         }
         catch (Exception cause) when (cause is OperationCanceledException or IOException or ObjectDisposedException)
@@ -93,8 +97,13 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
 
         using (response)
         {
-            var body = await response.Content.ReadAsStringAsync() is { Length: > 0 } text ? JsonNode.Parse(text)!.AsObject() : [];
-            return new Answer(response.IsSuccessStatusCode ? Outcome.Accepted : (string?)body["code"] ?? "no code", body);
+            var body = await response.Content.ReadAsStringAsync() is { Length: > 0 } text
+                ? JsonNode.Parse(text)!.AsObject()
+                : [];
+            return new Answer(
+                response.IsSuccessStatusCode ? Outcome.Accepted : (string?)body["code"] ?? "no code",
+                body
+            );
         }
     }
 
@@ -102,7 +111,9 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
     {
         var route = RouteOf(call)!.Split(' ');
         var method = HttpMethod.Parse(route[0]);
-        var path = call.Room is { } room ? route[1].Replace("~", PathOf(room, call.User), StringComparison.Ordinal) : route[1];
+        var path = call.Room is { } room
+            ? route[1].Replace("~", PathOf(room, call.User), StringComparison.Ordinal)
+            : route[1];
         var fields = call.Fields.DeepClone().AsObject();
         foreach (var (name, value) in call.Fields)
         {
@@ -111,15 +122,24 @@ internal sealed class HttpTransport(ModelNode node, string token) : ITransport
             path = path.Replace($"{{{name}}}", Uri.EscapeDataString($"{value}"), StringComparison.Ordinal);
         }
 
-        if (cursor is not null) fields["cursor"] = cursor;
-        var query = fields.SelectMany(field => (field.Value as IEnumerable<JsonNode?> ?? [field.Value])
-            .Select(value => $"{field.Key}={Uri.EscapeDataString($"{value}")}"));
+        if (cursor is not null)
+            fields["cursor"] = cursor;
+        var query = fields.SelectMany(field =>
+            (field.Value as IEnumerable<JsonNode?> ?? [field.Value]).Select(value =>
+                $"{field.Key}={Uri.EscapeDataString($"{value}")}"
+            )
+        );
         var isGet = method == HttpMethod.Get;
-        return new HttpRequestMessage(method, new Uri(node.Url, $"/api/chat/{path}{(isGet ? $"?{string.Join('&', query)}" : "")}"))
+        return new HttpRequestMessage(
+            method,
+            new Uri(node.Url, $"/api/chat/{path}{(isGet ? $"?{string.Join('&', query)}" : "")}")
+        )
         {
             Headers = { Authorization = new("Bearer", token) },
-            Content = isGet || method == HttpMethod.Delete
-                ? null : new StringContent(fields.ToJsonString(), Encoding.UTF8, "application/json"),
+            Content =
+                isGet || method == HttpMethod.Delete
+                    ? null
+                    : new StringContent(fields.ToJsonString(), Encoding.UTF8, "application/json"),
         };
     }
 }

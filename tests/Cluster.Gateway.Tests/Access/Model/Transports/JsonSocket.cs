@@ -30,7 +30,9 @@ internal abstract class JsonSocket(char? separator) : IAsyncDisposable
     {
         _socket.Options.SetRequestHeader("Authorization", $"Bearer {token}");
         _socket.Options.Proxy = null;
-        await _socket.ConnectAsync(new UriBuilder(url) { Scheme = "ws" }.Uri, CancellationToken.None).WaitAsync(ModelRun.Patience);
+        await _socket
+            .ConnectAsync(new UriBuilder(url) { Scheme = "ws" }.Uri, CancellationToken.None)
+            .WaitAsync(ModelRun.Patience);
         _reading = ReadAsync();
         return await AskAsync(0, greeting);
     }
@@ -44,12 +46,17 @@ internal abstract class JsonSocket(char? separator) : IAsyncDisposable
         return await answer.Task.WaitAsync(ModelRun.Patience);
     }
 
-    protected Task SendAsync(JsonObject message) => _socket.SendAsync(
-        Encoding.UTF8.GetBytes(message.ToJsonString() + separator), WebSocketMessageType.Text, endOfMessage: true,
-            CancellationToken.None);
+    protected Task SendAsync(JsonObject message) =>
+        _socket.SendAsync(
+            Encoding.UTF8.GetBytes(message.ToJsonString() + separator),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            CancellationToken.None
+        );
 
     /// <summary>False if nobody waits for that answer.</summary>
-    protected bool Complete(long id, JsonObject answer) => _pending.TryRemove(id, out var pending) && pending.TrySetResult(answer);
+    protected bool Complete(long id, JsonObject answer) =>
+        _pending.TryRemove(id, out var pending) && pending.TrySetResult(answer);
 
     protected abstract void Receive(JsonObject message);
 
@@ -58,23 +65,31 @@ internal abstract class JsonSocket(char? separator) : IAsyncDisposable
         var buffer = new ArrayBufferWriter<byte>();
         try
         {
-            while (await _socket.ReceiveAsync(buffer.GetMemory(4_096), CancellationToken.None)
-                is { MessageType: not WebSocketMessageType.Close } part)
+            while (
+                await _socket.ReceiveAsync(buffer.GetMemory(4_096), CancellationToken.None)
+                    is { MessageType: not WebSocketMessageType.Close } part
+            )
             {
                 buffer.Advance(part.Count);
-                if (!part.EndOfMessage) continue;
-                var messages =
-                    Encoding.UTF8.GetString(buffer.WrittenSpan).Split(separator ?? '\0', StringSplitOptions.RemoveEmptyEntries);
-                foreach (var message in messages) Receive(JsonNode.Parse(message)!.AsObject());
+                if (!part.EndOfMessage)
+                    continue;
+                var messages = Encoding
+                    .UTF8.GetString(buffer.WrittenSpan)
+                    .Split(separator ?? '\0', StringSplitOptions.RemoveEmptyEntries);
+                foreach (var message in messages)
+                    Receive(JsonNode.Parse(message)!.AsObject());
                 buffer.ResetWrittenCount();
             }
         }
-        catch (Exception cause) when (cause is WebSocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception cause)
+            when (cause is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
             // Those who wait are told below.
         }
 
-        foreach (var inbox in Inboxes.Values) inbox.Add(Signal.Closed);
-        foreach (var pending in _pending.Values) pending.TrySetException(new IOException("The connection was closed."));
+        foreach (var inbox in Inboxes.Values)
+            inbox.Add(Signal.Closed);
+        foreach (var pending in _pending.Values)
+            pending.TrySetException(new IOException("The connection was closed."));
     }
 }

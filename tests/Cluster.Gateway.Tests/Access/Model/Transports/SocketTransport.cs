@@ -25,10 +25,16 @@ internal sealed class SocketTransport() : JsonSocket(separator: null), ITranspor
     public static async Task<SocketTransport> ConnectAsync(Uri url, string token, JsonObject? resumed = null)
     {
         var socket = new SocketTransport();
-        var hello = new JsonObject { ["op"] = "hello", ["v"] = 1, ["rooms"] = resumed is null ? new JsonArray() : new JsonArray(resumed) };
+        var hello = new JsonObject
+        {
+            ["op"] = "hello",
+            ["v"] = 1,
+            ["rooms"] = resumed is null ? new JsonArray() : new JsonArray(resumed),
+        };
         var first = await socket.OpenAsync(url, token, hello);
         return (string?)first["op"] == "welcome"
-            ? socket : throw new IOException($"Expected a welcome; found {first.ToJsonString()}");
+            ? socket
+            : throw new IOException($"Expected a welcome; found {first.ToJsonString()}");
     }
 
     public Inbox InboxOf(string label) => Inboxes.GetOrAdd(label, _ => new Inbox());
@@ -66,7 +72,8 @@ internal sealed class SocketTransport() : JsonSocket(separator: null), ITranspor
                 Presence.Add("presence", message);
                 break;
             case "items":
-                foreach (var item in message["items"]!.AsArray()) InboxOf(Addresses.LabelIn(message, User)!).Add("item", item!.AsObject());
+                foreach (var item in message["items"]!.AsArray())
+                    InboxOf(Addresses.LabelIn(message, User)!).Add("item", item!.AsObject());
                 break;
             case var op when Addresses.LabelIn(message, User) is { } label:
                 InboxOf(label).Add(op, message);
