@@ -38,8 +38,8 @@ readme() { # folder, reference
 build() { dotnet build "$@" -c Release -v quiet --nologo; }
 
 solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,Templates,Cli}/*.csproj
-dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo >pack 2>&1 ||
-  { cat pack >&2; echo "packages: the projects do not pack." >&2; exit 1; }
+dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo -warnaserror >pack 2>&1 ||
+  { cat pack >&2; echo "packages: the projects do not pack without a warning." >&2; exit 1; }
 version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
 
 # Our packages come from the feed into a cache of their own. Of the user's cache, those of an earlier build must not be taken.
@@ -69,10 +69,10 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI)
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.Mvc.Testing,AspNetCore.SignalR,EntityFrameworkCore} System.Security.Claims System.Text.Json{,.Serialization})
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
-block csharp "$root/build/package/README.md" >readers/Manual/Program.cs
+block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
   "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
-  "$root"/docs/{streaming,assistants,aspire}.md
+  "$root"/docs/{streaming,assistants,aspire}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
 for example in auction existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
@@ -245,10 +245,27 @@ bounded_akka() {
 }
 
 package_pages() {
-  for folder in cache/actorcluster.{runtime,core,gateway,signalr,client,testing}/*/ tool/.store/actorcluster.cli/*/actorcluster.cli/*/; do
+  for folder in cache/actorcluster.{runtime,core,gateway,signalr,client,testing,ai,files.s3}/*/ tool/.store/actorcluster.cli/*/actorcluster.cli/*/; do
     for part in '<tags>actorcluster ' '<description>' '<readme>README.md<'; do grep -q "$part" "$folder"*.nuspec || return; done
-    [ -s "${folder}README.md" ] && ! grep -P '\]\((?!https://)|<img' "${folder}README.md" || return
+    grep -qF "<id>$(sed -n '1s/^# //p' "${folder}README.md")</id>" "$folder"*.nuspec || return
+    ! grep -P '\]\((?!https://)|<img' "${folder}README.md" || return
   done
+}
+
+# The packages that share internal types require each other's exact version. The client and the backplane require none of ours.
+exact_versions() {
+  for spec in cache/actorcluster.{core,gateway,testing,ai,files.s3}/*/*.nuspec; do
+    required=$(grep 'dependency id="ActorCluster' "$spec") && ! grep -vF "version=\"[$version]\"" <<<"$required" || return
+  done
+  specs=$(cat cache/actorcluster.{client,signalr}/*/*.nuspec) && [[ $specs != *'dependency id="ActorCluster'* ]]
+}
+
+# The manual's first server, with one of our assemblies in another version, stops with one line.
+mixed_versions() {
+  project Other "" Microsoft.NET.Sdk && build Other -p:AssemblyName=ActorCluster.AI -p:Version=0.0.1 || return
+  cp -r "../readers/FromPackages/$out" server && cp "Other/$out/ActorCluster.AI.dll" server && rm server/FromPackages.deps.json || return
+  timeout 60 dotnet server/FromPackages.dll >log.mixed 2>&1
+  [ $? = 64 ] && [ "$(wc -l <log.mixed)" = 1 ] && grep -q "ActorCluster.Runtime $version.*ActorCluster.AI 0.0.1" log.mixed
 }
 
 # Runs a check in a subshell that ends its own processes, with at most one other beside it.
@@ -271,7 +288,7 @@ report() {
   exit
 }
 
-mkdir readers/{net8,blazor} template aspire
+mkdir readers/{net8,blazor} template aspire mixed
 check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
   finish_checks
@@ -298,9 +315,11 @@ check short_readme . "the manual's first chat is longer than 25 lines of C# and 
 finish_checks
 check tool . "the installed tool failed."
 check without_lightningdb . "ours demand a version of LightningDB."
+check exact_versions . "a package accepts another version of ours."
+check mixed_versions mixed "a mix of versions does not end in one line."
 check bounded_akka . "ours accept Akka.NET 1.6."
 finish_checks
-check package_pages . "a package lacks tags, a description or a readme, or its readme has a relative link or an image."
+check package_pages . "a package lacks tags, a description or a readme of its own, or its readme has a relative link or an image."
 finish_checks
 
 cat said.short_readme
