@@ -10,88 +10,108 @@ using ActorCluster.Membership;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
 using ActorCluster.Settings;
-using Deed = (string What, System.Func<System.Threading.Tasks.Task<ActorCluster.Admin.Outcome>> Act);
+using PreparedAction = (string Description, System.Func<System.Threading.Tasks.Task<ActorCluster.Admin.Outcome>> Run);
 
 namespace ActorCluster.Admin;
 
-/// <summary>What operators can do, by name.</summary>
+/// <summary>
+/// The actions that operators can request through the control centre and the command-line tool, by name.
+/// </summary>
 internal sealed class Actions(
     NodeState node,
     ChatHost chat,
     IDrains drains,
     IControllers controllers,
     IJobs jobs,
-    IMediaRooms places,
+    IMediaRooms mediaRooms,
     UserDataClient users
 )
 {
-    private const int MoveTries = 25,
-        CancelledAtOnce = 2_000;
+    private const int MoveAttempts = 25;
+    private const int CancelBatchSize = 2_000;
 
-    private static readonly TimeSpan MoveAgainAfter = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_moveRetryDelay = TimeSpan.FromMilliseconds(200);
 
     private MembershipSnapshot Snapshot => node.Membership?.Snapshot ?? MembershipSnapshot.Empty;
 
-    /// <summary>Its words for the audit log, and the action itself, not yet begun.</summary>
-    /// <exception cref="ArgumentException">It cannot be asked so.</exception>
-    public Deed Read(string action, Asked asked) =>
+    /// <summary>
+    /// Validates the arguments of an action. Returns its description for the audit log, and a function that runs it.
+    /// </summary>
+    /// <exception cref="ArgumentException">The action is unknown, or an argument is missing or invalid.</exception>
+    public PreparedAction Read(string action, Asked arguments) =>
         action switch
         {
-            "drain" => Drain(Member(asked, "node").Name, asked.Time("within", Drains.Longest) ?? TimeSpan.Zero),
-            "undrain" => Drain(Member(asked, "node").Name, null),
-            "forget" => Forget(asked.Needed("node")),
-            "mode" => Mode(Member(asked, "node").Name, asked.Choice<NodeMode>("mode")),
-            "settings" => Set(asked.Values),
-            "switch" => Switch(asked["controller"], Member(asked, "to").Name, asked.Number("term", long.MaxValue)),
-            "move" when asked["conference"].Length > 0 => MoveConference(
-                ChatNames.Conference(asked["conference"]),
-                Member(asked, "to").Name
+            "drain" => Drain(
+                FindMember(arguments, "node").Name,
+                arguments.Time("within", Drains.Longest) ?? TimeSpan.Zero
             ),
-            "move" when asked.Number("shard", ChatRoomRegion.Shards - 1) is { } shard => MoveShard(
+            "undrain" => Drain(FindMember(arguments, "node").Name, null),
+            "forget" => Forget(arguments.Needed("node")),
+            "mode" => SetMode(FindMember(arguments, "node").Name, arguments.Choice<NodeMode>("mode")),
+            "settings" => ChangeSettings(arguments.Values),
+            "switch" => Switch(
+                arguments["controller"],
+                FindMember(arguments, "to").Name,
+                arguments.Number("term", long.MaxValue)
+            ),
+            "move" when arguments["conference"].Length > 0 => MoveConference(
+                ChatNames.Conference(arguments["conference"]),
+                FindMember(arguments, "to").Name
+            ),
+            "move" when arguments.Number("shard", ChatRoomRegion.Shards - 1) is { } shard => MoveShard(
                 $"{shard}",
-                Member(asked, "to")
+                FindMember(arguments, "to")
             ),
-            "move" => MoveRoom(ChatNames.Room(asked.Needed("room")), Member(asked, "to")),
+            "move" => MoveRoom(ChatNames.Room(arguments.Needed("room")), FindMember(arguments, "to")),
             "submit" => Submit(
-                asked.Needed("kind"),
-                asked.Values.GetValueOrDefault("input") ?? "",
-                asked["id"].Length > 0 ? asked.Id("id") : Guid.CreateVersion7()
+                arguments.Needed("kind"),
+                arguments.Values.GetValueOrDefault("input") ?? "",
+                arguments["id"].Length > 0 ? arguments.Id("id") : Guid.CreateVersion7()
             ),
-            "cancel" when asked["id"].Length == 0 && asked["kind"] is { Length: > 0 } kind => (
+            "cancel" when arguments["id"].Length == 0 && arguments["kind"] is { Length: > 0 } kind => (
                 $"cancel jobs {kind}",
                 () => CancelAllAsync(kind.ToLowerInvariant())
             ),
-            "cancel" => Change(action, asked.Id("id"), jobs.CancelAsync),
-            "erase" => users.Erase(asked.Needed("user")),
-            "retry" => Change(action, asked.Id("id"), jobs.RetryAsync),
-            "feed-retry" => new FeedOperations(node).Request(StuckRequest.Retry, asked),
-            "feed-skip" => new FeedOperations(node).Request(StuckRequest.Skip, asked),
+            "cancel" => ChangeJob(action, arguments.Id("id"), jobs.CancelAsync),
+            "erase" => users.Erase(arguments.Needed("user")),
+            "retry" => ChangeJob(action, arguments.Id("id"), jobs.RetryAsync),
+            "feed-retry" => new FeedOperations(node).Request(StuckRequest.Retry, arguments),
+            "feed-skip" => new FeedOperations(node).Request(StuckRequest.Skip, arguments),
             _ => throw new ArgumentException(
-                $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, submit, cancel, retry, erase, "
-                    + "feed-retry and feed-skip."
+                $"There is no action '{action}'; there are drain, undrain, forget, mode, settings, switch, move, "
+                    + "submit, cancel, retry, erase, feed-retry and feed-skip."
             ),
         };
 
+    /// <summary>Describes changes of settings for the audit log. A null value resets its key.</summary>
     public static string WordsFor(IEnumerable<KeyValuePair<string, string?>> changes) =>
         string.Join(", ", changes.Select(c => c.Value is null ? $"reset {c.Key}" : $"set {c.Key}={c.Value}"));
 
-    private Incarnation Member(Asked asked, string name) =>
-        Snapshot.Members.LastOrDefault(row => row.Name.Equals(asked.Needed(name), StringComparison.OrdinalIgnoreCase))
+    /// <summary>Returns the live member that the argument with the given name refers to.</summary>
+    private Incarnation FindMember(Asked arguments, string name) =>
+        Snapshot.Members.LastOrDefault(row =>
+            row.Name.Equals(arguments.Needed(name), StringComparison.OrdinalIgnoreCase)
+        )
         ?? throw new ArgumentException(
-            $"{asked[name]} is no live member; members are {string.Join(", ", Snapshot.Members.Select(row => row.Name).DefaultIfEmpty("none"))}."
+            $"{arguments[name]} is no live member; members are "
+                + $"{string.Join(", ", Snapshot.Members.Select(row => row.Name).DefaultIfEmpty("none"))}."
         );
 
-    private Deed Drain(string name, TimeSpan? within) =>
-        (within is null ? $"undrain {name}" : $"drain {name} within {within}", async () =>
-            await (within is { } time ? drains.DrainAsync(name, time) : drains.TakeBackAsync(name)).ConfigureAwait(
-                false
-            )
-                is (false, var reason)
-                ? new(false, reason)
-                : new(true, within is null ? $"{name} accepts work again." : $"{name} is draining.")
-        );
+    /// <summary>Prepares a drain over the given time, or the cancellation of a drain if the time is null.</summary>
+    private PreparedAction Drain(string name, TimeSpan? within)
+    {
+        return (within is null ? $"undrain {name}" : $"drain {name} within {within}", RunAsync);
 
-    private Deed Forget(string name) => ($"forget {name}", async () =>
+        async Task<Outcome> RunAsync()
+        {
+            var request = within is { } time ? drains.DrainAsync(name, time) : drains.TakeBackAsync(name);
+            if (await request.ConfigureAwait(false) is (false, var reason))
+                return new(false, reason);
+            return new(true, within is null ? $"{name} accepts work again." : $"{name} is draining.");
+        }
+    }
+
+    private PreparedAction Forget(string name) => ($"forget {name}", async () =>
         {
             var outcome = await node
                 .AdminLine.TransactAsync(db => RetiredNode.ForgetAsync(db, node.Store, name))
@@ -100,8 +120,11 @@ internal sealed class Actions(
             return outcome;
         });
 
-    /// <summary>Whoever was in controller mode before becomes a worker.</summary>
-    private Deed Mode(string name, NodeMode mode) =>
+    /// <summary>
+    /// Prepares a change of a node's mode. If the new mode is controller mode, the node that had it before becomes a
+    /// worker.
+    /// </summary>
+    private PreparedAction SetMode(string name, NodeMode mode) =>
         ($"mode {name} {mode}", () =>
             SetAsync(
                 live =>
@@ -115,11 +138,11 @@ internal sealed class Actions(
             )
         );
 
-    private Deed Set(IReadOnlyDictionary<string, string?> changes)
+    private PreparedAction ChangeSettings(IReadOnlyDictionary<string, string?> changes)
     {
         if (changes.Count == 0)
             throw new ArgumentException("Name a setting.");
-        // A secret under a wrong key, or in place of one, must not reach the audit log.
+        // Validate first, so that a secret that was typed under a wrong key, or as a key, does not reach the audit log.
         _ = LiveSettings.First.Changed(changes.Where(c => c.Value is not null));
         return (
             WordsFor(
@@ -133,54 +156,60 @@ internal sealed class Actions(
         );
     }
 
-    /// <summary>Any name has a shard: a slip would move other rooms.</summary>
-    private Deed MoveRoom(string room, Incarnation to)
+    /// <summary>
+    /// Prepares the move of a room's shard. The room must exist, because every name maps to a shard and a typo would
+    /// move other rooms.
+    /// </summary>
+    private PreparedAction MoveRoom(string room, Incarnation to)
     {
-        var (what, act) = MoveShard(ChatRoomRegion.ShardOf(room), to);
-        return (what, async () =>
+        var (description, run) = MoveShard(ChatRoomRegion.ShardOf(room), to);
+        return (description, async () =>
             (await chat.MembershipAsync(room, "").ConfigureAwait(false)).Head > 0
-                ? await act().ConfigureAwait(false)
-                : new(false, "There is no room of that name; capitals count. A private one is moved by its shard.")
+                ? await run().ConfigureAwait(false)
+                : new(
+                    false,
+                    "There is no room of that name; names are case-sensitive. Move a private room by its shard."
+                )
         );
     }
 
-    private Deed MoveShard(string shard, Incarnation to) =>
+    private PreparedAction MoveShard(string shard, Incarnation to) =>
         ($"move shard {shard} to {to.Name}", () =>
             to.FreeBy is not null
                 ? Task.FromResult(new Outcome(false, $"{to.Name} takes no rooms: it drains, or is a front end."))
                 : SetAsync(
                     _ => [Pair(LiveOptions.PinKey(shard), to.Name)],
-                    $"Shard {shard} goes to {to.Name} with all its rooms, and stays until {LiveOptions.PinKey(shard)} is reset."
+                    $"Shard {shard} goes to {to.Name} with all its rooms, "
+                        + $"and stays until {LiveOptions.PinKey(shard)} is reset."
                 )
         );
 
     private async Task<Outcome> SetAsync(
         Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes,
-        string done
+        string successMessage
     )
     {
-        var after = await node
+        var updated = await node
             .AdminLine.TransactAsync(db => new SettingTable(node.Store, db).OrderAsync(changes))
             .ConfigureAwait(false);
         node.Membership?.Wake();
-        var strangers = string.Join(
+        var nonMembers = string.Join(
             ", ",
-            after.Options.NodeNames.Except(Snapshot.Members.Select(row => row.Name), StringComparer.OrdinalIgnoreCase)
+            updated.Options.NodeNames.Except(Snapshot.Members.Select(row => row.Name), StringComparer.OrdinalIgnoreCase)
         );
-        return new(
-            true,
-            $"{done} The settings have version {after.Version}{(strangers.Length > 0 ? $", and name who is no member now: {strangers}" : "")}."
-        );
+        var warning = nonMembers.Length > 0 ? $", and name nodes that are not members: {nonMembers}" : "";
+        return new(true, $"{successMessage} The settings have version {updated.Version}{warning}.");
     }
 
-    private Deed Switch(string name, string to, long? term)
+    private PreparedAction Switch(string name, string to, long? term)
     {
-        var all = controllers.Status;
+        var statuses = controllers.Status;
         if (name.Length == 0)
-            name = all is [var only] ? only.Name : ControllerRegistry.NodeController;
-        var status = all.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            name = statuses is [var only] ? only.Name : ControllerRegistry.NodeController;
+        var status = statuses.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? throw new ArgumentException(
-                $"There is no controller '{name}'; there are {string.Join(", ", all.Select(s => s.Name).DefaultIfEmpty("none"))}."
+                $"There is no controller '{name}'; there are "
+                    + $"{string.Join(", ", statuses.Select(s => s.Name).DefaultIfEmpty("none"))}."
             );
         return ($"switch {status.Name} to {to}", async () =>
             await controllers.SwitchAsync(status.Name, to, term ?? status.Term).ConfigureAwait(false)
@@ -190,52 +219,55 @@ internal sealed class Actions(
         );
     }
 
-    private Deed MoveConference(string conference, string to) =>
+    private PreparedAction MoveConference(string conference, string to) =>
         ($"move conference {conference} to {to}", () => MoveAsync(conference, to));
 
-    /// <summary>The conference moves itself, so that its people and the store agree; the order may get lost on the way.</summary>
+    /// <summary>
+    /// Asks a conference to move its media to another node, and repeats the request, which may be lost. The conference
+    /// performs the move itself, so that its participants and the database agree.
+    /// </summary>
     private async Task<Outcome> MoveAsync(string conference, string to)
     {
         var key = ConferenceKey.Of(conference);
-        for (var tries = 0; tries < MoveTries; tries++, await Task.Delay(MoveAgainAfter).ConfigureAwait(false))
+        for (
+            var attempt = 0;
+            attempt < MoveAttempts;
+            attempt++, await Task.Delay(s_moveRetryDelay).ConfigureAwait(false)
+        )
         {
-            if (
-                (await chat.OwnStateAsync(key, "").ConfigureAwait(false)).Conference?.Media is not { Life: not 0 } media
-            )
+            var status = await chat.OwnStateAsync(key, "").ConfigureAwait(false);
+            if (status.Conference?.Media is not { Life: not 0 } media)
                 return new(false, $"Conference {conference} has no audio or video on any node.");
-            if (media.Node == to && media.HasRelays && tries == 0)
+            if (media.Node == to && media.HasRelays && attempt == 0)
                 return new(
                     false,
-                    $"{to} is the home server of conference {conference} already. Participants on other servers stay there."
+                    $"{to} is the home server of conference {conference} already. "
+                        + "Participants on other servers stay there."
                 );
             if (media.Node == to)
                 return new(true, $"Conference {conference} goes over {to}.");
-            if (
-                (await places.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false))
-                    .Candidates.FirstOrDefault(c => c.Node == to)
-                    ?.Obstacle is
-                { } obstacle
-            )
+            var placement = await mediaRooms.ExplainAsync(new PlacementRequest(conference)).ConfigureAwait(false);
+            if (placement.Candidates.FirstOrDefault(candidate => candidate.Node == to)?.Obstacle is { } obstacle)
                 return new(false, $"Conference {conference} cannot move to {to}: the node {obstacle}.");
             chat.Tell(new MediaLeaves(key, media.Life, IsLost: false) { To = to });
         }
-        return new(false, $"Conference {conference} has not moved yet; look where it is before you ask again.");
+        return new(false, $"Conference {conference} has not moved yet; check where it is before you try again.");
     }
 
-    private Deed Submit(string kind, string input, Guid id) =>
+    private PreparedAction Submit(string kind, string input, Guid id) =>
         ($"submit {kind}", async () => new(true, $"{await jobs.SubmitAsync(kind, input, id).ConfigureAwait(false)}"));
 
     private async Task<Outcome> CancelAllAsync(string kind)
     {
-        var all = 0;
-        for (var some = CancelledAtOnce; some == CancelledAtOnce; all += some)
-            some = await node
-                .AdminLine.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelledAtOnce))
+        var total = 0;
+        for (var batchCount = CancelBatchSize; batchCount == CancelBatchSize; total += batchCount)
+            batchCount = await node
+                .AdminLine.TransactAsync(db => new JobTable(node.Store, db).CancelAsync(kind, CancelBatchSize))
                 .ConfigureAwait(false);
-        return new(all > 0, $"{all} jobs that waited are cancelled.");
+        return new(total > 0, $"{total} jobs that waited are cancelled.");
     }
 
-    private Deed Change(string action, Guid id, Func<Guid, CancellationToken, Task<bool>> change) =>
+    private PreparedAction ChangeJob(string action, Guid id, Func<Guid, CancellationToken, Task<bool>> change) =>
         ($"{action} job {id}", async () =>
             new(
                 await change(id, default).ConfigureAwait(false),

@@ -6,12 +6,19 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The audit log, and the secret that signs tokens of clients and operators.</summary>
+/// <summary>
+/// Creates the tables for the audit log and for shared keys, and provides the secret that signs the tokens of clients
+/// and operators.
+/// </summary>
 /// <param name="node">The node's state.</param>
-/// <param name="configured">The values of <c>Cluster:Secret</c>. Without any, the nodes share a random one through the database.</param>
+/// <param name="configured">
+/// The values of <c>Cluster:Secret</c>. Without any, the nodes share a random one through the database.
+/// </param>
 internal sealed class AdminFeature(NodeState node, ImmutableArray<string> configured) : NodeFeature, IPreparationStep
 {
-    /// <summary>For the keys of ASP.NET Core Data Protection, if the application wants that.</summary>
+    /// <summary>
+    /// The table for the keys of ASP.NET Core Data Protection, if the application stores them in the cluster.
+    /// </summary>
     public const string KeyTable = "ac_key";
 
     public static readonly IReadOnlyList<Migration> Tables =
@@ -19,7 +26,8 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
         new("audit", 1, store => [AuditTable.Statement(store)]),
         new("secret", 1, store =>
             [
-                $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",
+                $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}"
+                    + "(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",
             ]
         ),
         new("keys", 1, store =>
@@ -29,9 +37,11 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
 
     private const string SecretTable = "ac_secret";
 
-    private string _shared = "";
+    private string _sharedSecret = "";
 
-    /// <summary>The first one signs. Empty until the database was read, if none is configured.</summary>
+    /// <summary>
+    /// The secrets, of which the first signs. If none is configured, it is empty until the database has been read.
+    /// </summary>
     public ImmutableArray<string> Secrets { get; private set; } = configured;
 
     public override IReadOnlyList<Migration> Migrations => Tables;
@@ -46,13 +56,13 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
                 ("secret", RandomNumberGenerator.GetHexString(64))
             )
             .ConfigureAwait(false);
-        _shared = (string)(await db.AskAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
+        _sharedSecret = (string)(await db.AskAsync($"SELECT secret FROM {table}").ConfigureAwait(false))!;
         return null;
     }
 
     Task IPreparationStep.CommittedAsync(StoreSession db)
     {
-        Secrets = [_shared];
+        Secrets = [_sharedSecret];
         return Task.CompletedTask;
     }
 }

@@ -5,12 +5,12 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Admin;
 
-/// <summary>What the operators' views read beside the database.</summary>
+/// <summary>The sources, besides the database, that the operators' views read.</summary>
 /// <param name="Node">The node's state.</param>
-/// <param name="Controllers">Its controllers.</param>
-/// <param name="Diagnostics">Its findings and shard counts.</param>
-/// <param name="Links">What the links between zones can carry.</param>
-/// <param name="Options">All its options, for the support bundle.</param>
+/// <param name="Controllers">The node's controllers.</param>
+/// <param name="Diagnostics">The node's diagnostic findings and shard counts.</param>
+/// <param name="Links">The capacities of the links between zones.</param>
+/// <param name="Options">All options of the node, for the support bundle.</param>
 internal sealed record AdminSources(
     NodeState Node,
     ControllerRegistry Controllers,

@@ -3,41 +3,51 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The arguments of a view or an action, as people typed them. Whatever cannot be read throws an <see cref="ArgumentException"/> that says why.</summary>
+/// <summary>
+/// The arguments of an admin view or action, as the operator typed them. Each reader throws an
+/// <see cref="ArgumentException"/> that explains an invalid value.
+/// </summary>
 internal sealed record Asked(IReadOnlyDictionary<string, string?> Values)
 {
     public static readonly Asked Nothing = new(new Dictionary<string, string?>());
 
-    /// <summary>Empty where it is not given.</summary>
-    public string this[string name] =>
-        (Values.GetValueOrDefault(name)?.Trim() ?? "") is var text && !text.Contains('\0', StringComparison.Ordinal)
-            ? text
-            : throw new ArgumentException($"{name} is no text.");
+    /// <summary>Returns an argument without surrounding white space; empty if it is absent.</summary>
+    public string this[string name]
+    {
+        get
+        {
+            var text = Values.GetValueOrDefault(name)?.Trim() ?? "";
+            if (text.Contains('\0', StringComparison.Ordinal))
+                throw new ArgumentException($"{name} contains a NUL character.");
+            return text;
+        }
+    }
 
     public string Needed(string name) =>
         this[name] is { Length: > 0 } text ? text : throw new ArgumentException($"{name} is missing.");
 
-    public long? Number(string name, long most) =>
-        this[name].Length == 0 ? null
-        : long.TryParse(
-            TypedValues.Ungrouped(this[name]),
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var number
-        )
-        && number <= most
-            ? number
-        : throw new ArgumentException($"{name} is '{this[name]}'; give 0 to {most}.");
+    /// <summary>Reads an integer from 0 to <paramref name="most"/>; null if the argument is absent.</summary>
+    public long? Number(string name, long most)
+    {
+        if (this[name].Length == 0)
+            return null;
+        var digits = TypedValues.Ungrouped(this[name]);
+        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= most)
+            return number;
+        throw new ArgumentException($"{name} is '{this[name]}'; give 0 to {most}.");
+    }
 
-    /// <summary>A number of seconds, or a time with a unit.</summary>
-    public TimeSpan? Time(string name, TimeSpan most) =>
-        TypedValues.Duration(this[name]) is not { } time
-            ? Number(name, (long)most.TotalSeconds) is { } seconds
-                ? TimeSpan.FromSeconds(seconds)
-                : null
-            : time <= most
-                ? time
-                : throw new ArgumentException($"{name} is '{this[name]}'; give up to {most.TotalDays} days.");
+    /// <summary>
+    /// Reads a duration, given with a unit or as a number of seconds; null if the argument is absent.
+    /// </summary>
+    public TimeSpan? Time(string name, TimeSpan most)
+    {
+        if (TypedValues.Duration(this[name]) is not { } time)
+            return Number(name, (long)most.TotalSeconds) is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
+        if (time > most)
+            throw new ArgumentException($"{name} is '{this[name]}'; give up to {most.TotalDays} days.");
+        return time;
+    }
 
     public Guid Id(string name) =>
         Guid.TryParse(Needed(name), out var id)

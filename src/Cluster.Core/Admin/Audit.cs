@@ -5,34 +5,44 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Writes an action down before it is done, and its outcome after; in the store and in the log.</summary>
+/// <summary>
+/// Records an operator's action in the audit table before it runs, and its outcome afterwards. The outcome is also
+/// logged.
+/// </summary>
 internal sealed partial class Audit(NodeState node, ILogger<Audit> log)
 {
-    /// <exception cref="StoreUnavailableException">It could not be written down, and was not begun; or the action found the store away.</exception>
-    public async Task<T> RunAsync<T>(string who, string what, Func<Task<T>> act, Func<T, Outcome> outcomeOf)
+    /// <summary>Runs an action and audits it.</summary>
+    /// <exception cref="StoreUnavailableException">
+    /// The action was not started because it could not be recorded, or the action itself found the database
+    /// unavailable.
+    /// </exception>
+    public async Task<T> RunAsync<T>(string who, string what, Func<Task<T>> action, Func<T, Outcome> outcomeOf)
     {
-        var (id, said) = (Guid.CreateVersion7(), "begun");
+        var id = Guid.CreateVersion7();
+        var outcome = "begun";
         await node.AdminLine.TransactAsync(WriteAsync).ConfigureAwait(false);
         try
         {
-            var result = await act().ConfigureAwait(false);
+            var result = await action().ConfigureAwait(false);
             var (isDone, reason) = outcomeOf(result);
-            said = isDone ? $"done. {reason}".TrimEnd() : $"not done. {reason}";
+            outcome = isDone ? $"done. {reason}".TrimEnd() : $"not done. {reason}";
             return result;
         }
         catch (Exception cause)
         {
-            // Not its words: they repeat what was typed, which may be a secret in the wrong place.
-            said = cause is ArgumentException ? "refused" : "unknown";
+            // Omit the exception's message. It repeats the operator's input, which may be a secret typed in the wrong
+            // place.
+            outcome = cause is ArgumentException ? "refused" : "unknown";
             throw;
         }
         finally
         {
-            Acted(log, OneLine.Of(who), OneLine.Of(what), OneLine.Of(said));
+            Acted(log, OneLine.Of(who), OneLine.Of(what), OneLine.Of(outcome));
             node.Events.Note(WriteAsync);
         }
 
-        Task WriteAsync(StoreSession db) => new AuditTable(node.Store, db).WriteAsync(id, who, node.Name, what, said);
+        Task WriteAsync(StoreSession db) =>
+            new AuditTable(node.Store, db).WriteAsync(id, who, node.Name, what, outcome);
     }
 
     [LoggerMessage(1901, LogLevel.Information, "{Who}: {What}: {Outcome}")]

@@ -4,32 +4,42 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The newest actions of operators: who, what, through which node, and what came of it.</summary>
+/// <summary>
+/// The table of the newest operator actions. A row has the operator, the action, the node that received it, and the
+/// outcome.
+/// </summary>
 internal sealed class AuditTable(StoreAddress store, StoreSession db)
 {
     private const string Name = "ac_audit";
-    private const int Kept = 100_000;
+    private const int RowsMax = 100_000;
 
     private readonly string _table = store.Table(Name);
 
     public static string Statement(StoreAddress store) =>
         $"""
             CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-                id TEXT PRIMARY KEY, at BIGINT NOT NULL, who TEXT NOT NULL, node TEXT NOT NULL, what TEXT NOT NULL, outcome TEXT NOT NULL, UNIQUE(at, id))
+                id TEXT PRIMARY KEY, at BIGINT NOT NULL, who TEXT NOT NULL, node TEXT NOT NULL, what TEXT NOT NULL,
+                outcome TEXT NOT NULL, UNIQUE(at, id))
             """;
 
-    /// <summary>A second time it changes the outcome alone.</summary>
+    /// <summary>
+    /// Inserts an action and deletes the oldest rows. A second call with the same id updates only the outcome.
+    /// </summary>
     public Task WriteAsync(Guid id, string who, string node, string what, string outcome) =>
         db.RunAllAsync([
             new(
-                $"INSERT INTO {_table} VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome) ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome",
+                $"""
+                INSERT INTO {_table}
+                VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome)
+                ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome
+                """,
                 ("id", $"{id}"),
                 ("who", OneLine.Of(who)),
                 ("node", node),
                 ("what", OneLine.Of(what)),
                 ("outcome", OneLine.Of(outcome))
             ),
-            new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})"),
+            new($"DELETE FROM {_table} WHERE at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {RowsMax})"),
         ]);
 
     public async Task<JsonArray> NewestAsync(int most) =>

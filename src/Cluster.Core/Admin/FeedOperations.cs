@@ -6,13 +6,16 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Shows the stuck events of feed handlers, and asks a handler's node, through the database, to retry or skip one.</summary>
+/// <summary>
+/// Shows the stuck events of feed handlers, which are events whose handler keeps failing. It asks a handler's node,
+/// through the database, to retry or skip one.
+/// </summary>
 internal sealed class FeedOperations(NodeState node)
 {
     private const string WebhookIdPrefix = "evt_";
 
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
 
     private readonly StuckTable _table = new(node.Store);
 
@@ -23,7 +26,7 @@ internal sealed class FeedOperations(NodeState node)
                 new()
                 {
                     ["handler"] = handler.Name,
-                    ["node"] = HolderOf(handler)?.Name ?? "",
+                    ["node"] = FindHostOf(handler)?.Name ?? "",
                     ["since"] = Shown.Time(handler.Since),
                 }
             ),
@@ -39,14 +42,16 @@ internal sealed class FeedOperations(NodeState node)
                 }),
         };
 
-    /// <summary>Its words for the audit log, and the action itself, not yet begun.</summary>
+    /// <summary>
+    /// Prepares a retry or skip. Returns its description for the audit log, and a function that runs it.
+    /// </summary>
     /// <param name="request"><see cref="StuckRequest.Retry"/> or <see cref="StuckRequest.Skip"/>.</param>
-    /// <param name="asked">Has <c>handler</c> and <c>event</c>.</param>
-    /// <exception cref="ArgumentException">One of them is missing or malformed.</exception>
-    public (string What, Func<Task<Outcome>> Act) Request(string request, Asked asked)
+    /// <param name="arguments">The arguments <c>handler</c> and <c>event</c>.</param>
+    /// <exception cref="ArgumentException">An argument is missing or malformed.</exception>
+    public (string Description, Func<Task<Outcome>> Run) Request(string request, Asked arguments)
     {
-        var handler = asked.Needed("handler").ToLowerInvariant();
-        var typed = asked.Needed("event");
+        var handler = arguments.Needed("handler").ToLowerInvariant();
+        var typed = arguments.Needed("event");
         var text = typed.StartsWith(WebhookIdPrefix, StringComparison.Ordinal)
             ? typed[WebhookIdPrefix.Length..]
             : typed;
@@ -57,66 +62,70 @@ internal sealed class FeedOperations(NodeState node)
         return ($"{request} event {id} of feed handler {handler}", () => RequestAsync(request, handler, id));
     }
 
-    private Incarnation? HolderOf(HandlerState handler) =>
+    private Incarnation? FindHostOf(HandlerState handler) =>
         node.Snapshot.Members.FirstOrDefault(incarnation => incarnation.Id == handler.IncarnationId);
 
-    /// <summary>Null if the handler runs on a node that takes requests.</summary>
+    /// <summary>
+    /// Returns the reason why a handler cannot receive requests; null if it runs on a node that accepts them.
+    /// </summary>
     /// <exception cref="ArgumentException">There is no such handler.</exception>
-    private async Task<string?> WhyUnreachableAsync(string name)
+    private async Task<string?> CheckReachableAsync(string name)
     {
-        var known = await node
+        var handlers = await node
             .AdminLine.ReadAsync(db => HandlerState.ReadAllAsync(db, node.Store))
             .ConfigureAwait(false);
-        var handler = known.Find(one => one.Name == name)
+        var handler = handlers.Find(candidate => candidate.Name == name)
             ?? throw new ArgumentException(
-                $"There is no feed handler '{name}'; there are {string.Join(", ", known.Select(one => one.Name).DefaultIfEmpty("none"))}."
+                $"There is no feed handler '{name}'; there are "
+                    + $"{string.Join(", ", handlers.Select(candidate => candidate.Name).DefaultIfEmpty("none"))}."
             );
-        if (HolderOf(handler) is not { } holder)
+        if (FindHostOf(handler) is not { } host)
             return $"Feed handler {name} runs on no node at the moment.";
-        return holder.Has(FeedFeature.Capability)
+        return host.Has(FeedFeature.Capability)
             ? null
-            : $"Feed handler {name} runs on {holder.Name}, which has 0.2.1 and cannot retry or skip. Update that node, or run: "
-                + $"actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
+            : $"Feed handler {name} runs on {host.Name}, which has 0.2.1 and cannot retry or skip. "
+                + $"Update that node, or run: actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
     }
 
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)
     {
-        var line = node.AdminLine;
-        if (await WhyUnreachableAsync(handler).ConfigureAwait(false) is { } why)
-            return new(false, why);
-        if (await line.ReadAsync(db => _table.FindAsync(db, handler, id)).ConfigureAwait(false) is not { } stuck)
+        var connection = node.AdminLine;
+        if (await CheckReachableAsync(handler).ConfigureAwait(false) is { } reason)
+            return new(false, reason);
+        if (await connection.ReadAsync(db => _table.FindAsync(db, handler, id)).ConfigureAwait(false) is not { } stuck)
             return new(false, $"Event {id} is not among the stuck events of {handler}.");
 
-        var named = $"Event {id} ({stuck.Room}, seq {stuck.Seq})";
+        var eventName = $"Event {id} ({stuck.Room}, seq {stuck.Seq})";
         if (!await SetAsync(StuckRequest.None, request).ConfigureAwait(false))
-            return new(false, $"{named} is no longer stuck, or another request for it is under way.");
+            return new(false, $"{eventName} is no longer stuck, or another request for it is under way.");
 
-        var began = Stopwatch.GetTimestamp();
-        string? answer;
+        // Wait until the handler's node changes the request's state or deletes the row.
+        var startedAt = Stopwatch.GetTimestamp();
+        string? state;
         while (
-            (answer = await line.ReadAsync(db => _table.RequestOfAsync(db, handler, id)).ConfigureAwait(false))
+            (state = await connection.ReadAsync(db => _table.RequestOfAsync(db, handler, id)).ConfigureAwait(false))
             == request
         )
         {
             if (
-                Stopwatch.GetElapsedTime(began) > s_answersWithin
+                Stopwatch.GetElapsedTime(startedAt) > s_replyTimeout
                 && await SetAsync(request, StuckRequest.None).ConfigureAwait(false)
             )
                 return new(
                     false,
                     $"The request is withdrawn, as the node that runs {handler} does not answer. Try again."
                 );
-            await Task.Delay(s_lookEvery).ConfigureAwait(false);
+            await Task.Delay(s_pollInterval).ConfigureAwait(false);
         }
 
         if (request == StuckRequest.Retry)
-            return new(true, answer is null ? $"{named} is no longer stuck." : $"{named} is tried again now.");
-        if (answer != StuckRequest.Skipped)
-            return new(false, $"{named} was no longer stuck, and is not skipped.");
-        await line.TransactAsync(db => _table.DeleteSkippedAsync(db, handler, id)).ConfigureAwait(false);
-        return new(true, $"{named} is skipped, and the later events of its room follow.");
+            return new(true, state is null ? $"{eventName} is no longer stuck." : $"{eventName} is tried again now.");
+        if (state != StuckRequest.Skipped)
+            return new(false, $"{eventName} was no longer stuck, and is not skipped.");
+        await connection.TransactAsync(db => _table.DeleteSkippedAsync(db, handler, id)).ConfigureAwait(false);
+        return new(true, $"{eventName} is skipped, and the later events of its room follow.");
 
         Task<bool> SetAsync(string from, string to) =>
-            line.WriteAsync(db => _table.TrySetAsync(db, handler, id, from, to));
+            connection.WriteAsync(db => _table.TrySetAsync(db, handler, id, from, to));
     }
 }

@@ -3,47 +3,57 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Admin;
 
-/// <summary>What the gateway needs to know of its node, beside the rooms (<see cref="Commands.IChatHost"/>). Thread-safe; no call blocks.</summary>
+/// <summary>
+/// The settings and state of a node that the gateway needs besides its rooms (<see cref="Commands.IChatHost"/>).
+/// Thread-safe; no call blocks.
+/// </summary>
 internal interface IGatewayNode
 {
-    /// <summary>Name of this node.</summary>
+    /// <summary>The name of this node.</summary>
     string Name { get; }
 
-    /// <summary>Names of <c>Cluster:Hosts</c>: the order in which clients are to try the nodes.</summary>
+    /// <summary>The node names in <c>Cluster:Hosts</c>, in the order in which clients should try them.</summary>
     ImmutableArray<string> HostOrder { get; }
 
-    /// <summary>Origins of <c>Cluster:Origins</c>.</summary>
+    /// <summary>The allowed origins in <c>Cluster:Origins</c>.</summary>
     ImmutableArray<string> Origins { get; }
 
-    /// <summary>Client URLs of all members, and of those that went down in the last days: a page that one of them served may connect to any other.</summary>
+    /// <summary>
+    /// The client URLs of all members, and of the nodes that went down in the last few days. A page that one of them
+    /// served may connect to any other.
+    /// </summary>
     ImmutableArray<string> PageUrls { get; }
 
-    /// <summary>Values of <c>Cluster:Secret</c>: one, or two while it is rotated, the new one first.</summary>
+    /// <summary>The values of <c>Cluster:Secret</c>: one, or two during a rotation, with the new one first.</summary>
     ImmutableArray<string> Secrets { get; }
 
-    /// <summary><c>Cluster:Limits:Connections</c>.</summary>
+    /// <summary>The maximum number of client connections, from <c>Cluster:Limits:Connections</c>.</summary>
     int ConnectionsMax { get; }
 
-    /// <summary>Messages a minute that a user may send here; 0: no limit.</summary>
+    /// <summary>The messages per minute that one user may send through this node; 0 for no limit.</summary>
     int UserMessages { get; }
 
-    /// <summary>Messages a minute that a room takes from here; 0: no limit.</summary>
+    /// <summary>The messages per minute that one room accepts through this node; 0 for no limit.</summary>
     int RoomMessages { get; }
 
-    /// <summary>Whether clients may be sent here.</summary>
+    /// <summary>Whether clients may be sent to this node, with the reason.</summary>
     NodeReadiness Readiness { get; }
 
-    /// <summary>It has lost the store and a member: its clients may be served by others, and never here.</summary>
+    /// <summary>
+    /// True if this node can reach neither the database nor some member. It cannot serve its clients, but other nodes
+    /// may.
+    /// </summary>
     bool IsStranded { get; }
 
-    /// <summary>It is to be emptied, and another member is left for its clients.</summary>
+    /// <summary>True if this node has a drain request, and another member is available for its clients.</summary>
     bool IsDraining { get; }
 
-    /// <summary>It takes no clients.</summary>
+    /// <summary>True if this node is in back-end mode, in which it accepts no clients.</summary>
     bool IsBackEnd { get; }
 
+    /// <summary>How the host list that a client receives is ordered.</summary>
     Affinity Affinity { get; }
 
-    /// <summary>What <c>/cluster/status</c> shows.</summary>
+    /// <summary>Returns the status that <c>/cluster/status</c> shows.</summary>
     ClusterStatus Status();
 }

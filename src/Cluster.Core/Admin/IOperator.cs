@@ -2,21 +2,26 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Admin;
 
-/// <summary>What became of an action.</summary>
-/// <param name="Done">It was done.</param>
-/// <param name="Reason">What is the case now, or why not.</param>
-internal sealed record Outcome(bool Done, string Reason);
-
-/// <summary>The cluster as tool and control centre see and change it. Thread-safe.</summary>
-/// <remarks>Calls throw <see cref="ArgumentException"/> for what cannot be asked, and <see cref="Storage.StoreUnavailableException"/>.</remarks>
+/// <summary>
+/// The admin interface through which the command-line tool and the control centre inspect and change the cluster.
+/// Thread-safe.
+/// </summary>
+/// <remarks>
+/// Calls throw <see cref="ArgumentException"/> for an invalid request, and
+/// <see cref="Storage.StoreUnavailableException"/> if the database is unavailable.
+/// </remarks>
 internal interface IOperator
 {
-    /// <summary>To which the tool's tokens are bound; empty before the store was read.</summary>
+    /// <summary>
+    /// The cluster's id, to which the tool's tokens are bound; empty until the database has been read.
+    /// </summary>
     string ClusterId { get; }
 
-    /// <summary>Named tables, each a list of flat objects, and some values beside them.</summary>
-    Task<JsonObject> ViewAsync(string view, Asked asked);
+    /// <summary>
+    /// Returns a view: a JSON object of named tables, each an array of flat objects, and some single values.
+    /// </summary>
+    Task<JsonObject> ViewAsync(string view, Asked arguments);
 
-    /// <summary>Does something, and writes down who did.</summary>
-    Task<Outcome> ActAsync(string who, string action, Asked asked);
+    /// <summary>Runs an action, and records it with its caller in the audit log.</summary>
+    Task<Outcome> ActAsync(string caller, string action, Asked arguments);
 }

@@ -3,10 +3,16 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Admin;
 
-/// <summary>The media servers of conferences with relays, and the links between zones. Traffic is the estimate that placement uses.</summary>
+/// <summary>
+/// Builds the admin tables of media servers, for conferences with media relays, and of the links between zones. Traffic
+/// figures are the estimates that placement uses.
+/// </summary>
 internal static class MediaViews
 {
-    /// <summary>In the order of the rooms, and then by node name. They are stored by incarnation id, which is random.</summary>
+    /// <summary>
+    /// Returns a row for each server of each conference. The servers are sorted by node name, because they are stored
+    /// by incarnation id, which is random.
+    /// </summary>
     public static JsonArray Servers(IEnumerable<MediaRoom> rooms, PlacementView view) =>
         Shown.Table(
             from room in rooms
@@ -26,7 +32,7 @@ internal static class MediaViews
                 }
         );
 
-    /// <summary>Those that have a capacity or carry something.</summary>
+    /// <summary>Returns a row for each link between zones that has a configured capacity or carries traffic.</summary>
     public static JsonArray Links(PlacementView view)
     {
         var zones = view

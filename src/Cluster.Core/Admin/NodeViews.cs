@@ -11,20 +11,21 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Nodes with what they carry, controllers, and what has moved lately.</summary>
+/// <summary>Builds the admin views of nodes with their load, of controllers, and of recent shard moves.</summary>
 internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSession db)
 {
     private const int MovesMax = 20;
 
-    /// <summary>As this node read them last.</summary>
+    /// <summary>Returns the nodes from this node's last membership snapshot, without reading the database.</summary>
     public static JsonArray Remembered(NodeState node) =>
         Shown.Table(Incarnations(node), incarnation => Row(node, incarnation, []));
 
     public async Task<JsonObject> ReadAsync()
     {
-        var (store, media) = (node.Store, new MediaRoomTable(node.Store, db));
+        var store = node.Store;
+        var media = new MediaRoomTable(node.Store, db);
         var shards = (await new HomeTable(store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false)).Values;
-        var seats = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
+        var controllerHomes = await new HomeTable(store, db, HomeTable.Controller).ReadAsync().ConfigureAwait(false);
         var jobs = (await new JobTable(store, db).HeldAsync().ConfigureAwait(false))
             .CountBy(job => job.IncarnationId)
             .ToDictionary();
@@ -44,9 +45,9 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                     incarnation,
                     incarnation.Id == node.Membership!.Self.Id ? sources.Diagnostics.Findings : findings[incarnation.Id]
                 );
-                var isIn = incarnation.State == IncarnationState.Up;
-                row["shards"] = shards.Count(home => isIn && home.IncarnationId == incarnation.Id);
-                row["conferences"] = loads.Rooms.Count(room => isIn && room.Uses(incarnation.Id));
+                var isUp = incarnation.State == IncarnationState.Up;
+                row["shards"] = shards.Count(home => isUp && home.IncarnationId == incarnation.Id);
+                row["conferences"] = loads.Rooms.Count(room => isUp && room.Uses(incarnation.Id));
                 row["mediaLoad"] = loads.Nodes.FirstOrDefault(n => n.IncarnationId == incarnation.Id && n.HasRooms)
                     is { } server
                     ? Math.Round(loads.LoadOf(server), 2)
@@ -55,31 +56,34 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
                 return row;
             }),
             ["controllers"] = Shown.Table(sources.Controllers.Host?.Status() ?? [], status =>
-                Row(status, seats.GetValueOrDefault(status.Name))
+                Row(status, controllerHomes.GetValueOrDefault(status.Name))
             ),
             ["moves"] = Shown.Table(
                 shards
                     .Where(home => home.Before.Length > 0)
                     .GroupBy(home => (home.Before, home.Node, home.Why))
-                    .OrderByDescending(same => same.Max(h => h.Since))
+                    .OrderByDescending(move => move.Max(h => h.Since))
                     .Take(MovesMax),
-                same =>
+                move =>
                     new()
                     {
-                        ["at"] = Shown.Time(same.Max(h => h.Since)),
-                        ["shards"] = same.Count(),
-                        ["from"] = same.Key.Before,
-                        ["to"] = same.Key.Node,
-                        ["why"] = same.Key.Why,
+                        ["at"] = Shown.Time(move.Max(h => h.Since)),
+                        ["shards"] = move.Count(),
+                        ["from"] = move.Key.Before,
+                        ["to"] = move.Key.Node,
+                        ["why"] = move.Key.Why,
                     }
             ),
         };
     }
 
-    /// <summary>What one node still carries, with the shards of all regions as they report them now.</summary>
+    /// <summary>
+    /// Returns the shards, conferences and jobs that one node still hosts. The shards are those that its regions
+    /// report.
+    /// </summary>
     public async Task<JsonObject> LoadAsync(string name)
     {
-        await node.Membership!.RefreshAsync().ConfigureAwait(false); // A drain may have been ordered a moment ago.
+        await node.Membership!.RefreshAsync().ConfigureAwait(false); // A drain may have just been requested.
         var incarnation = node.Membership.Snapshot.Members.LastOrDefault(row =>
             row.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
         );
@@ -104,7 +108,9 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
         };
     }
 
-    /// <summary>The most relevant incarnation of each node.</summary>
+    /// <summary>
+    /// Returns one incarnation for each node name: one that is up, else one that is joining, else the newest.
+    /// </summary>
     private static IEnumerable<Incarnation> Incarnations(NodeState node) =>
         (node.Membership?.Snapshot.Incarnations ?? [])
             .OrderByDescending(row =>
@@ -119,44 +125,60 @@ internal sealed class NodeViews(NodeState node, AdminSources sources, StoreSessi
             ["name"] = incarnation.Name,
             ["description"] = incarnation.Description,
             ["mode"] = $"{incarnation.Mode}",
-            ["health"] =
-                incarnation.State == IncarnationState.Down ? "out"
-                : incarnation.State != IncarnationState.Up ? "joining"
-                : !node.CanReach(incarnation) ? "not heard"
-                : findings.Any(f => f.IsFault) ? "fault"
-                : findings.Any() ? "warning"
-                : "up",
+            ["health"] = HealthOf(node, incarnation, findings),
             ["note"] =
                 incarnation.State == IncarnationState.Down
                     ? incarnation.DownReason
                     : string.Join(" | ", findings.Select(f => f.Text)),
             ["zone"] = incarnation.Zone,
-            ["drains"] =
-                incarnation.State != IncarnationState.Up || incarnation.DrainBy is null ? ""
-                : incarnation.DrainBy == Drains.ByChecker ? "by a checker"
-                : Shown.Time(incarnation.DrainBy),
+            ["drains"] = DescribeDrain(incarnation),
         };
+
+    /// <summary>
+    /// Returns the value of the <c>health</c> column. "out" means downed or left, and "not heard" means unreachable
+    /// from this node.
+    /// </summary>
+    private static string HealthOf(NodeState node, Incarnation incarnation, IEnumerable<Finding> findings)
+    {
+        if (incarnation.State == IncarnationState.Down)
+            return "out";
+        if (incarnation.State != IncarnationState.Up)
+            return "joining";
+        if (!node.CanReach(incarnation))
+            return "not heard";
+        if (findings.Any(finding => finding.IsFault))
+            return "fault";
+        return findings.Any() ? "warning" : "up";
+    }
+
+    private static string DescribeDrain(Incarnation incarnation)
+    {
+        if (incarnation.State != IncarnationState.Up || incarnation.DrainBy is null)
+            return "";
+        return incarnation.DrainBy == Drains.ByChecker ? "by a checker" : Shown.Time(incarnation.DrainBy);
+    }
 
     private JsonObject Row(SingletonStatus status, Home? home)
     {
-        var (row, snapshot) = (
-            sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name) ?? new ControllerRow(status.Name),
-            node.Membership!.Snapshot
-        );
-        var runs = snapshot.Find(row.IncarnationId) is { State: IncarnationState.Up };
-        var waits =
-            !runs
+        var row = sources.Controllers.Host!.Rows.FirstOrDefault(r => r.Name == status.Name)
+            ?? new ControllerRow(status.Name);
+        var snapshot = node.Membership!.Snapshot;
+        var isRunning = snapshot.Find(row.IncarnationId) is { State: IncarnationState.Up };
+        var waitsForItsNode =
+            !isRunning
             && sources.Controllers.Setups.First(s => s.Plan.Name == status.Name).Plan.WaitsForItsNode(row, snapshot);
-        if (!runs || home?.IncarnationId != row.IncarnationId)
+        if (!isRunning || home?.IncarnationId != row.IncarnationId)
             home = null;
         return new()
         {
             ["name"] = status.Name,
-            ["node"] = runs ? row.Node : "",
+            ["node"] = isRunning ? row.Node : "",
             ["term"] = row.Token,
             ["since"] = Shown.Time(home?.Since),
             ["before"] = home?.Before ?? "",
-            ["why"] = waits ? $"it waits for {row.Node}, or for a switch: see Cluster:Failover" : home?.Why ?? "",
+            ["why"] = waitsForItsNode
+                ? $"it waits for {row.Node}, or for a switch: see Cluster:Failover"
+                : home?.Why ?? "",
             ["next"] = string.Join(", ", status.Succession.Where(name => name != row.Node).Take(3)),
         };
     }

@@ -6,10 +6,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary><see cref="IOperator"/> over this node.</summary>
+/// <summary>
+/// Implements <see cref="IOperator"/> on this node. The <c>overview</c> combines several views, and the support
+/// <c>bundle</c> adds the environment and configuration to it.
+/// </summary>
 internal sealed class Operator(NodeState node, AdminSources sources, Actions actions, Audit audit) : IOperator
 {
-    private static readonly string[] Overview =
+    private static readonly string[] s_overviewParts =
     [
         "nodes",
         "usage",
@@ -24,30 +27,31 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
 
     public string ClusterId => node.Membership?.Snapshot.Cluster ?? "";
 
-    public async Task<JsonObject> ViewAsync(string view, Asked asked)
+    public async Task<JsonObject> ViewAsync(string view, Asked arguments)
     {
-        var shown = new JsonObject { ["node"] = node.Name };
-        var isAll = view is "overview" or "bundle";
+        var result = new JsonObject { ["node"] = node.Name };
+        var isCombined = view is "overview" or "bundle";
         try
         {
-            if (
-                (node.Membership is null ? node.WaitsFor ?? "this node starts" : node.Membership.StoreFault) is
-                { } fault
-            )
-                throw new StoreUnavailableException(fault, null);
-            foreach (var part in isAll ? Overview : [view])
+            var unavailableReason = node.Membership is null
+                ? node.WaitsFor ?? "this node starts"
+                : node.Membership.StoreFault;
+            if (unavailableReason is not null)
+                throw new StoreUnavailableException(unavailableReason, null);
+            foreach (var part in isCombined ? s_overviewParts : [view])
                 Add(
                     await node
-                        .AdminLine.ReadAsync(db => new Views(node, sources, db, asked).OfAsync(part))
+                        .AdminLine.ReadAsync(db => new Views(node, sources, db, arguments).OfAsync(part))
                         .ConfigureAwait(false)
                 );
         }
-        catch (StoreUnavailableException away) when (isAll || view == "nodes")
+        catch (StoreUnavailableException cause) when (isCombined || view == "nodes")
         {
-            Add(new JsonObject { ["storeFault"] = away.Message, ["nodes"] = NodeViews.Remembered(node) }); // It is looked at most when it goes wrong.
+            // Operators need the list of nodes most during an outage, so fall back to the last snapshot.
+            Add(new JsonObject { ["storeFault"] = cause.Message, ["nodes"] = NodeViews.Remembered(node) });
         }
         if (view != "bundle")
-            return shown;
+            return result;
         Add(
             new JsonObject
             {
@@ -55,32 +59,39 @@ internal sealed class Operator(NodeState node, AdminSources sources, Actions act
                     .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
                     .InformationalVersion,
                 ["runtime"] =
-                    $"{RuntimeInformation.FrameworkDescription} on {RuntimeInformation.OSDescription}, {Environment.ProcessorCount} cores",
+                    $"{RuntimeInformation.FrameworkDescription} on {RuntimeInformation.OSDescription}, "
+                    + $"{Environment.ProcessorCount} cores",
                 ["residentBytes"] = Environment.WorkingSet,
                 ["clock"] = Shown.Time(TimeProvider.System.GetUtcNow()),
                 ["store"] = StoreLocation.Describe(node.Store),
                 ["configuration"] = Shown.Configuration(sources.Options),
             }
         );
-        // What a job or a feed handler says is the program's, and may be anything.
-        foreach (var job in shown["jobs"]?.AsArray() ?? [])
-            (job!["result"], job["error"]) = ("", "");
-        foreach (var stuck in shown["stuck"]?.AsArray() ?? [])
+        // The texts of jobs and feed handlers come from the application and may be confidential, so the bundle omits
+        // them.
+        foreach (var job in result["jobs"]?.AsArray() ?? [])
+        {
+            job!["result"] = "";
+            job["error"] = "";
+        }
+
+        foreach (var stuck in result["stuck"]?.AsArray() ?? [])
             stuck!["room"] = stuck["cause"] = null;
-        return shown;
+        return result;
 
         void Add(JsonObject part)
         {
             foreach (var (name, value) in part)
-                shown[name] = value?.DeepClone();
+                result[name] = value?.DeepClone();
         }
     }
 
-    public async Task<Outcome> ActAsync(string who, string action, Asked asked)
+    public async Task<Outcome> ActAsync(string caller, string action, Asked arguments)
     {
+        // The action may name a node that has just joined.
         if (node.Membership is { } membership)
-            await membership.RefreshAsync().ConfigureAwait(false); // It may name a node that has just come.
-        var (what, act) = actions.Read(action, asked);
-        return await audit.RunAsync(who, what, act, outcome => outcome).ConfigureAwait(false);
+            await membership.RefreshAsync().ConfigureAwait(false);
+        var (description, run) = actions.Read(action, arguments);
+        return await audit.RunAsync(caller, description, run, outcome => outcome).ConfigureAwait(false);
     }
 }

@@ -3,13 +3,16 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Removes what the database keeps about a node that will not come back.</summary>
+/// <summary>Removes the database's records of a node that is permanently retired.</summary>
 internal static class RetiredNode
 {
-    /// <summary>Removes its past incarnations, its mode and its pins, and frees controllers that wait for it. Events and the audit log stay.</summary>
-    /// <param name="db">In a transaction.</param>
-    /// <param name="store">Whose it is.</param>
-    /// <param name="name">In any case.</param>
+    /// <summary>
+    /// Removes a node's past incarnations, its mode and the shard pins to it, and releases the controllers that wait
+    /// for it. Events and the audit log are kept.
+    /// </summary>
+    /// <param name="db">A database session with an open transaction.</param>
+    /// <param name="store">The database's address.</param>
+    /// <param name="name">The node's name, case-insensitive.</param>
     public static async Task<Outcome> ForgetAsync(StoreSession db, StoreAddress store, string name)
     {
         var incarnations = store.Table("ac_life");
@@ -22,18 +25,19 @@ internal static class RetiredNode
         )
             return new(false, $"{name} is a member. Stop it first.");
 
-        var found = await db.RunAsync(
+        var changedCount = await db.RunAsync(
                 $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'",
                 ("name", name)
             )
             .ConfigureAwait(false);
-        found += await db.RunAsync(
+        changedCount += await db.RunAsync(
                 $"UPDATE {store.Table("ac_controller")} SET node = '' WHERE lower(node) = lower(@name)",
                 ("name", name)
             )
             .ConfigureAwait(false);
         var settings = new SettingTable(store, db);
-        // Twice: the first reset takes back an operator's value, the second the one that the node had brought.
+        // Reset twice: the first pass removes an operator's value, and the second the value from the node's
+        // configuration.
         for (var layer = 0; layer < 2; layer++)
         {
             var keys = KeysOf(await settings.ReadAsync().ConfigureAwait(false), name);
@@ -41,10 +45,10 @@ internal static class RetiredNode
                 await settings
                     .OrderAsync(_ => keys.Select(key => new KeyValuePair<string, string?>(key, null)))
                     .ConfigureAwait(false);
-            found += keys.Count;
+            changedCount += keys.Count;
         }
 
-        return found > 0
+        return changedCount > 0
             ? new(true, $"{name} is forgotten.")
             : new(false, $"Nothing is known of a node called {name}.");
     }

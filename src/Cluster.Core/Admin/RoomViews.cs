@@ -9,28 +9,38 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Where rooms and conferences are, a page at a time; <c>find</c>, <c>node</c> and <c>after</c> choose which.</summary>
-internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, int most)
+/// <summary>
+/// Builds the paged admin views that show which node hosts each room and conference. The arguments <c>find</c> and
+/// <c>node</c> filter them, and <c>after</c> selects the page.
+/// </summary>
+internal sealed class RoomViews(NodeState node, StoreSession db, Asked arguments, int most)
 {
-    /// <summary>The store does not know a room's shard: so many are looked at for one page of a node's.</summary>
-    private const int LookedAtMax = 20_000;
+    /// <summary>
+    /// The number of rooms that are scanned for one page when filtering by node. The query cannot filter, because the
+    /// database does not know a room's shard.
+    /// </summary>
+    private const int ScanLimit = 20_000;
 
-    private readonly string _find = asked["find"].Length == 0 ? "" : NameForm.Of(asked["find"]);
+    private readonly string _nameFilter = arguments["find"].Length == 0 ? "" : NameForm.Of(arguments["find"]);
 
-    private readonly string _node =
-        asked["node"].Length == 0
+    private readonly string _nodeFilter =
+        arguments["node"].Length == 0
             ? ""
             : node.Membership!.Snapshot.Incarnations.FirstOrDefault(row =>
-                row.Name.Equals(asked["node"], StringComparison.OrdinalIgnoreCase)
+                row.Name.Equals(arguments["node"], StringComparison.OrdinalIgnoreCase)
             )?.Name
-                ?? throw new ArgumentException($"There is no node {asked["node"]}.");
+                ?? throw new ArgumentException($"There is no node {arguments["node"]}.");
 
-    /// <summary>Those with members. Who talks to whom in private is no operator's business, so conversations are left out.</summary>
+    /// <summary>
+    /// Returns a page of the rooms that have members. Direct conversations are omitted, because operators must not see
+    /// who talks to whom.
+    /// </summary>
     public async Task<JsonObject> RoomsAsync()
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Shard).ReadAsync().ConfigureAwait(false);
-        var (limit, at) = (_node.Length > 0 ? LookedAtMax : most + 1, node.Store.Sql.Position);
-        var read = await db.ReadAsync(
+        var limit = _nodeFilter.Length > 0 ? ScanLimit : most + 1;
+        var position = node.Store.Sql.Position;
+        var scanned = await db.ReadAsync(
                 row =>
                     (
                         Id: row.GetString(0),
@@ -38,35 +48,45 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
                         Shard: ChatRoomRegion.ShardOf(RoomJournal.RoomOf(row.GetString(0)))
                     ),
                 $"""
-                SELECT room, count(nullif(since, 0)) FROM {node.Store.Table(RoomSchema.Members)}
-                WHERE room > @after AND (room LIKE 'room/%' OR room LIKE 'private/%') AND {at}(lower(substr(room, {at}(room, '/') + 1)), lower(@find)) > 0
-                GROUP BY room ORDER BY room LIMIT {limit}
+                SELECT room, count(nullif(since, 0))
+                FROM {node.Store.Table(RoomSchema.Members)}
+                WHERE room > @after
+                    AND (room LIKE 'room/%' OR room LIKE 'private/%')
+                    AND {position}(lower(substr(room, {position}(room, '/') + 1)), lower(@find)) > 0
+                GROUP BY room
+                ORDER BY room
+                LIMIT {limit}
                 """,
-                ("after", asked["after"]),
-                ("find", _find)
+                ("after", arguments["after"]),
+                ("find", _nameFilter)
             )
             .ConfigureAwait(false);
-        var page = read.Where(room => IsAsked(homes.GetValueOrDefault(room.Shard))).Take(most + 1).ToList();
-        return new()
-        {
-            ["rooms"] = Shown.Table(page.Take(most), room => With(
-                    homes.GetValueOrDefault(room.Shard),
-                    new()
-                    {
-                        ["room"] = room.Id.Split('/', 2)[1],
-                        ["kind"] = $"{RoomKey.KindOf(RoomJournal.RoomOf(room.Id))}".ToLowerInvariant(),
-                        ["members"] = room.Members,
-                        ["shard"] = int.Parse(room.Shard, CultureInfo.InvariantCulture),
-                    }
-                )),
-            ["next"] =
-                page.Count > most ? page[most - 1].Id
-                : read.Count == limit ? read[^1].Id
-                : "",
-        };
+        var page = scanned
+            .Where(room => MatchesNodeFilter(homes.GetValueOrDefault(room.Shard)))
+            .Take(most + 1)
+            .ToList();
+        var next = "";
+        if (page.Count > most)
+            next = page[most - 1].Id;
+        else if (scanned.Count == limit)
+            next = scanned[^1].Id; // The scan stopped at its limit before the page was full.
+        var rows = Shown.Table(page.Take(most), room => WithLocation(
+                homes.GetValueOrDefault(room.Shard),
+                new()
+                {
+                    ["room"] = room.Id.Split('/', 2)[1],
+                    ["kind"] = $"{RoomKey.KindOf(RoomJournal.RoomOf(room.Id))}".ToLowerInvariant(),
+                    ["members"] = room.Members,
+                    ["shard"] = int.Parse(room.Shard, CultureInfo.InvariantCulture),
+                }
+            ));
+        return new() { ["rooms"] = rows, ["next"] = next };
     }
 
-    /// <summary>Those that have a media room; the servers of those with relays; and the links between zones, for all conferences.</summary>
+    /// <summary>
+    /// Returns a page of the conferences that have a media room, with their servers if they use media relays. It also
+    /// returns the links between zones, for all conferences.
+    /// </summary>
     public async Task<JsonObject> ConferencesAsync(ZoneLinks links)
     {
         var homes = await new HomeTable(node.Store, db, HomeTable.Conference).ReadAsync().ConfigureAwait(false);
@@ -79,16 +99,16 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
         );
         var page = view
             .Rooms.Where(room =>
-                room.Conference.Contains(_find, StringComparison.OrdinalIgnoreCase)
-                && string.CompareOrdinal(room.Conference, asked["after"]) > 0
+                room.Conference.Contains(_nameFilter, StringComparison.OrdinalIgnoreCase)
+                && string.CompareOrdinal(room.Conference, arguments["after"]) > 0
             )
-            .Where(room => IsAsked(HomeOf(room)) || room.Parts.Any(part => part.Node == _node))
+            .Where(room => MatchesNodeFilter(HomeOf(room)) || room.Parts.Any(part => part.Node == _nodeFilter))
             .OrderBy(room => room.Conference, StringComparer.Ordinal)
             .Take(most + 1)
             .ToList();
         return new()
         {
-            ["conferences"] = Shown.Table(page.Take(most), room => With(
+            ["conferences"] = Shown.Table(page.Take(most), room => WithLocation(
                     HomeOf(room),
                     new()
                     {
@@ -113,16 +133,20 @@ internal sealed class RoomViews(NodeState node, StoreSession db, Asked asked, in
             );
     }
 
-    private bool IsAsked(Home? home) => _node.Length == 0 || (IsThere(home) && home!.Node == _node);
+    private bool MatchesNodeFilter(Home? home) =>
+        _nodeFilter.Length == 0 || (IsOnLiveNode(home) && home!.Node == _nodeFilter);
 
-    private bool IsThere(Home? home) =>
+    private bool IsOnLiveNode(Home? home) =>
         home is not null && node.Membership!.Snapshot.Find(home.IncarnationId) is { State: IncarnationState.Up };
 
-    private JsonObject With(Home? home, JsonObject row)
+    /// <summary>Adds the columns that describe where a room or conference is hosted.</summary>
+    private JsonObject WithLocation(Home? home, JsonObject row)
     {
-        (row["node"], row["since"], row["before"], row["why"]) = IsThere(home)
-            ? (home!.Node, Shown.Time(home.Since), home.Before, home.Why)
-            : ("", "", home?.Node ?? "", "it gets a node when it is used next");
+        var isHosted = IsOnLiveNode(home);
+        row["node"] = isHosted ? home!.Node : "";
+        row["since"] = isHosted ? Shown.Time(home!.Since) : "";
+        row["before"] = isHosted ? home!.Before : home?.Node ?? "";
+        row["why"] = isHosted ? home!.Why : "it gets a node when it is used next";
         return row;
     }
 }

@@ -6,10 +6,10 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Admin;
 
-/// <summary>Values as operators get them.</summary>
+/// <summary>Formats tables, times and settings for the operators' views.</summary>
 internal static partial class Shown
 {
-    public static JsonArray Table<T>(IEnumerable<T> things, Func<T, JsonObject> row) => [.. things.Select(row)];
+    public static JsonArray Table<T>(IEnumerable<T> items, Func<T, JsonObject> row) => [.. items.Select(row)];
 
     public static string Time(DateTimeOffset? at) =>
         at?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture) ?? "";
@@ -18,26 +18,36 @@ internal static partial class Shown
         new()
         {
             ["version"] = live.Version,
-            ["settings"] = Table(live.Set.SetItems(OptionValues.Of(live.Options)), v => new()
+            ["settings"] = Table(live.Set.SetItems(OptionValues.Of(live.Options)), setting => new()
                 {
-                    ["key"] = v.Key,
-                    ["value"] = v.Value,
-                    ["from"] =
-                        live.Set.ContainsKey(v.Key) ? "operator"
-                        : live.Configured.ContainsKey(v.Key) ? "configuration"
-                        : "default",
+                    ["key"] = setting.Key,
+                    ["value"] = setting.Value,
+                    ["from"] = SourceOf(live, setting.Key),
                 }),
         };
 
-    /// <summary>Without secrets, and without what may hold one: connection strings, arguments of programs, inputs, paths of URLs.</summary>
-    public static JsonArray Configuration(object options) => Table(OptionValues.Of(options), v => new()
-            {
-                ["key"] = v.Key,
-                ["value"] =
-                    v.Value.Length > 0 && MayBeSecret().IsMatch(v.Key) ? "(not shown)"
-                    : v.Value.Contains("//", StringComparison.Ordinal) ? WitnessAddress.Shown(v.Value)
-                    : v.Value,
-            });
+    /// <summary>
+    /// Lists the options without secrets, and without values that may contain one: connection strings, program
+    /// arguments, job inputs and the paths of URLs.
+    /// </summary>
+    public static JsonArray Configuration(object options) =>
+        Table(OptionValues.Of(options), setting =>
+            new() { ["key"] = setting.Key, ["value"] = Redact(setting.Key, setting.Value) }
+        );
+
+    private static string SourceOf(LiveSettings live, string key)
+    {
+        if (live.Set.ContainsKey(key))
+            return "operator";
+        return live.Configured.ContainsKey(key) ? "configuration" : "default";
+    }
+
+    private static string Redact(string key, string value)
+    {
+        if (value.Length > 0 && MayBeSecret().IsMatch(key))
+            return "(not shown)";
+        return value.Contains("//", StringComparison.Ordinal) ? WitnessAddress.Shown(value) : value;
+    }
 
     [GeneratedRegex(@"(Secret|Password|User|Postgres|Url|Input|Witnesses|:[1-9]\d*)$")]
     private static partial Regex MayBeSecret();

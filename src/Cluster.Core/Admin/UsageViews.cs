@@ -6,22 +6,26 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Admin;
 
-/// <summary>What each node does and uses, now and in the last hour.</summary>
+/// <summary>
+/// Builds the admin views of each node's activity and resource usage, currently and over the last hour.
+/// </summary>
 internal sealed class UsageViews(NodeState node, StoreSession db)
 {
-    /// <summary>Of all nodes together, for one chart.</summary>
+    /// <summary>The maximum number of points in one chart, for all nodes together.</summary>
     private const int PointsMax = 3_600;
 
-    /// <summary>A node whose newest sample is older shows none.</summary>
-    private static readonly TimeSpan FreshFor = 3 * UsageFeature.Every;
+    /// <summary>
+    /// The maximum age of a current sample. A node whose newest sample is older is shown without values.
+    /// </summary>
+    private static readonly TimeSpan s_sampleAgeMax = 3 * UsageFeature.Every;
 
     private readonly UsageTable _table = new(node.Store, db);
 
     public async Task<JsonObject> NowAsync()
     {
-        var newest = (await _table.ReadAsync(FreshFor).ConfigureAwait(false))
+        var newest = (await _table.ReadAsync(s_sampleAgeMax).ConfigureAwait(false))
             .GroupBy(sample => sample.IncarnationId)
-            .ToDictionary(all => all.Key, all => all.Last());
+            .ToDictionary(group => group.Key, group => group.Last());
         var backup = await BackupFolder.LastAsync(node.Store, db).ConfigureAwait(false);
         return new()
         {
@@ -42,36 +46,39 @@ internal sealed class UsageViews(NodeState node, StoreSession db)
             await _table.NowAsync().ConfigureAwait(false)
         );
 
-    /// <summary>Many nodes get fewer points each. A point has the worst value of its samples, so that no peak is lost.</summary>
+    /// <summary>
+    /// Builds the chart series. With many nodes, several samples are merged into one point, which has their worst value
+    /// so that no peak is lost.
+    /// </summary>
     public static JsonObject History(List<UsageSample> samples, long nowMs)
     {
-        var merged = Math.Max(1, (samples.Count + PointsMax - 1) / PointsMax);
+        var samplesPerPoint = Math.Max(1, (samples.Count + PointsMax - 1) / PointsMax);
         return new()
         {
             ["from"] = nowMs - (long)UsageTable.Kept.TotalMilliseconds,
             ["to"] = nowMs,
-            ["stepMs"] = merged * (long)UsageFeature.Every.TotalMilliseconds,
+            ["stepMs"] = samplesPerPoint * (long)UsageFeature.Every.TotalMilliseconds,
             ["history"] = Shown.Table(
-                samples.GroupBy(sample => sample.Node).OrderBy(own => own.Key, StringComparer.Ordinal),
-                own =>
+                samples.GroupBy(sample => sample.Node).OrderBy(nodeSamples => nodeSamples.Key, StringComparer.Ordinal),
+                nodeSamples =>
                 {
-                    var points = own.Chunk(merged).ToList();
+                    var points = nodeSamples.Chunk(samplesPerPoint).ToList();
                     return new()
                     {
-                        ["name"] = own.Key,
-                        ["at"] = Series(some => some[^1].At),
-                        ["connections"] = Series(some => some.Max(sample => sample.Connections)),
-                        ["messagesPerSecond"] = Series(some =>
-                            Math.Round(some.Max(sample => sample.MessagesPerSecond), 1)
+                        ["name"] = nodeSamples.Key,
+                        ["at"] = Series(point => point[^1].At),
+                        ["connections"] = Series(point => point.Max(sample => sample.Connections)),
+                        ["messagesPerSecond"] = Series(point =>
+                            Math.Round(point.Max(sample => sample.MessagesPerSecond), 1)
                         ),
-                        ["p99Ms"] = Series(some => Milliseconds(some.Max(sample => sample.Latency?.P99))),
-                        ["cpu"] = Series(some => some.Max(sample => sample.Cpu)),
-                        ["memoryMb"] = Series(some => Megabytes(some.Max(sample => sample.MemoryBytes))),
-                        ["freeDiskMb"] = Series(some => Megabytes(some.Min(sample => sample.FreeDiskBytes))),
+                        ["p99Ms"] = Series(point => Milliseconds(point.Max(sample => sample.Latency?.P99))),
+                        ["cpu"] = Series(point => point.Max(sample => sample.Cpu)),
+                        ["memoryMb"] = Series(point => Megabytes(point.Max(sample => sample.MemoryBytes))),
+                        ["freeDiskMb"] = Series(point => Megabytes(point.Min(sample => sample.FreeDiskBytes))),
                     };
 
                     JsonArray Series(Func<UsageSample[], double?> value) =>
-                        [.. points.Select(some => (JsonNode?)value(some))];
+                        [.. points.Select(point => (JsonNode?)value(point))];
                 }
             ),
         };

@@ -10,27 +10,31 @@ using ActorCluster.Users;
 
 namespace ActorCluster.Admin;
 
-/// <summary><see cref="IUserData"/> over this node, and the same for operators, who are named in the audit log.</summary>
+/// <summary>
+/// Implements <see cref="IUserData"/> on this node. It also offers export and erasure to operators, whose names are
+/// recorded in the audit log.
+/// </summary>
 internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHost host, Audit audit) : IUserData
 {
     private const string Application = "the application";
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ErasureTable _table = new(node.Store);
 
     public Task ExportAsync(string user, Stream target, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(target);
-        return ForProgramsAsync(ExportAsync(Application, ChatNames.User(user), target, cancel));
+        return TranslateErrorsAsync(ExportAsync(Application, ChatNames.User(user), target, cancel));
     }
 
     public async Task<UserErasure> EraseAsync(string user, CancellationToken cancel = default)
     {
-        var (what, act) = Erase(user);
-        await ForProgramsAsync(audit.RunAsync(Application, what, act, outcome => outcome)).ConfigureAwait(false);
+        var (description, run) = Erase(user);
+        await TranslateErrorsAsync(audit.RunAsync(Application, description, run, outcome => outcome))
+            .ConfigureAwait(false);
         while (true)
         {
-            await Task.Delay(s_lookEvery, cancel).ConfigureAwait(false);
+            await Task.Delay(s_pollInterval, cancel).ConfigureAwait(false);
             var erasure = await FindErasureAsync(user, cancel).ConfigureAwait(false)
                 ?? throw new ChatRoomException(
                     "The database has lost the request. Call again.",
@@ -45,21 +49,24 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
     public Task<UserErasure?> FindErasureAsync(string user, CancellationToken cancel = default)
     {
         user = ChatNames.User(user);
-        return ForProgramsAsync(node.AdminLine.ReadAsync(db => _table.FindAsync(db, user))).WaitAsync(cancel);
+        return TranslateErrorsAsync(node.AdminLine.ReadAsync(db => _table.FindAsync(db, user))).WaitAsync(cancel);
     }
 
+    /// <summary>Exports a user's data, and records the given caller in the audit log.</summary>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
-    /// <exception cref="HostException">The same, while it was being read.</exception>
-    public Task<Outcome> ExportAsync(string who, string user, Stream target, CancellationToken cancel) =>
+    /// <exception cref="HostException">The database became unavailable while the data was read.</exception>
+    public Task<Outcome> ExportAsync(string caller, string user, Stream target, CancellationToken cancel) =>
         audit.RunAsync(
-            who,
+            caller,
             $"export user {ChatNames.User(user)}",
             () => WriteAsync(user, target, cancel),
             outcome => outcome
         );
 
-    /// <summary>Its words for the audit log, and the request, not yet stored.</summary>
-    public (string What, Func<Task<Outcome>> Act) Erase(string user) =>
+    /// <summary>
+    /// Prepares an erasure. Returns its description for the audit log, and a function that stores the request.
+    /// </summary>
+    public (string Description, Func<Task<Outcome>> Run) Erase(string user) =>
         ($"erase user {ChatNames.User(user)}", async () =>
         {
             await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
@@ -70,7 +77,8 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
             );
         });
 
-    /// <exception cref="UnknownUserException">Nothing is stored of the id.</exception>
+    /// <summary>Checks that the cluster has any data or presence of a user.</summary>
+    /// <exception cref="UnknownUserException">Nothing is stored for the id.</exception>
     /// <exception cref="HostException">The database is unavailable.</exception>
     public async Task RequireKnownAsync(string user, CancellationToken cancel)
     {
@@ -79,17 +87,17 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
             .OfStoreAsync(() => traces.AnyAsync(cancel))
             .WaitAsync(cancel)
             .ConfigureAwait(false);
-        if (isStored || await IsOnlineAsync(user).ConfigureAwait(false))
+        if (isStored || await HasPresenceAsync(user).ConfigureAwait(false))
             return;
 
-        // After a restore, a store can have the files of a user whom the database has never seen.
+        // After a restore, a file store can hold files of a user that the database does not know.
         throw new UnknownUserException(
             user,
             await rooms.Journal.Files.Contents.Strays.RemainsAsync(cancel).ConfigureAwait(false)
         );
     }
 
-    private async Task<bool> IsOnlineAsync(string user)
+    private async Task<bool> HasPresenceAsync(string user)
     {
         try
         {
@@ -116,7 +124,8 @@ internal sealed class UserDataClient(NodeState node, RoomsFeature rooms, IChatHo
         }
     }
 
-    private static async Task<T> ForProgramsAsync<T>(Task<T> call)
+    /// <summary>Converts internal failures to the public exception type that applications expect.</summary>
+    private static async Task<T> TranslateErrorsAsync<T>(Task<T> call)
     {
         try
         {

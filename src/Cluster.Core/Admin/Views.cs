@@ -8,48 +8,53 @@ using ActorCluster.UserData;
 
 namespace ActorCluster.Admin;
 
-/// <summary>What operators can look at, by name.</summary>
-internal sealed class Views(NodeState node, AdminSources sources, StoreSession db, Asked asked)
+/// <summary>
+/// Reads the views that operators can request through the control centre and the command-line tool, by name.
+/// </summary>
+internal sealed class Views(NodeState node, AdminSources sources, StoreSession db, Asked arguments)
 {
-    private const int RowsUsually = 50,
-        RowsMax = 1_000;
+    private const int DefaultRows = 50;
+    private const int RowsMax = 1_000;
 
-    private readonly int _most = (int)Math.Max(1, asked.Number("limit", RowsMax) ?? RowsUsually);
+    private readonly int _limit = (int)Math.Max(1, arguments.Number("limit", RowsMax) ?? DefaultRows);
 
     public async Task<JsonObject> OfAsync(string view) =>
         view switch
         {
             "nodes" => await new NodeViews(node, sources, db).ReadAsync().ConfigureAwait(false),
-            "load" => await new NodeViews(node, sources, db).LoadAsync(asked.Needed("node")).ConfigureAwait(false),
+            "load" => await new NodeViews(node, sources, db).LoadAsync(arguments.Needed("node")).ConfigureAwait(false),
             "usage" => await new UsageViews(node, db).NowAsync().ConfigureAwait(false),
             "history" => await new UsageViews(node, db).HistoryAsync().ConfigureAwait(false),
             "tasks" => new() { ["tasks"] = await new TaskTable(node.Store, db).ReadAsync().ConfigureAwait(false) },
-            "rooms" => await new RoomViews(node, db, asked, _most).RoomsAsync().ConfigureAwait(false),
-            "conferences" => await new RoomViews(node, db, asked, _most)
+            "rooms" => await new RoomViews(node, db, arguments, _limit).RoomsAsync().ConfigureAwait(false),
+            "conferences" => await new RoomViews(node, db, arguments, _limit)
                 .ConferencesAsync(sources.Links)
                 .ConfigureAwait(false),
             "jobs" => await JobsAsync(new JobTable(node.Store, db)).ConfigureAwait(false),
-            "feed" => await new FeedOperations(node).ViewAsync(db, _most).ConfigureAwait(false),
+            "feed" => await new FeedOperations(node).ViewAsync(db, _limit).ConfigureAwait(false),
             "events" => await EventsAsync(new EventTable(node.Store, db)).ConfigureAwait(false),
             "settings" => Shown.Settings(await new SettingTable(node.Store, db).ReadAsync().ConfigureAwait(false)),
             "audit" => new()
             {
-                ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_most).ConfigureAwait(false),
+                ["audit"] = await new AuditTable(node.Store, db).NewestAsync(_limit).ConfigureAwait(false),
             },
             "erasures" => await ErasuresAsync(new ErasureTable(node.Store)).ConfigureAwait(false),
             _ => throw new ArgumentException(
-                $"There is no view '{view}'; there are overview, nodes, usage, history, tasks, rooms, conferences, jobs, feed, events, "
-                    + "settings, audit, erasures and bundle."
+                $"There is no view '{view}'; there are overview, nodes, usage, history, tasks, rooms, conferences, "
+                    + "jobs, feed, events, settings, audit, erasures and bundle."
             ),
         };
 
-    /// <summary>The user is named by <c>of</c>, because a server may know its caller by <c>user</c> in the query.</summary>
+    /// <summary>
+    /// Returns the newest erasures, or that of one user. The argument is called <c>of</c>, because a server may
+    /// identify its caller by a <c>user</c> query parameter.
+    /// </summary>
     private async Task<JsonObject> ErasuresAsync(ErasureTable table) =>
         new()
         {
             ["erasures"] = Shown.Table(
-                asked["of"].Length == 0 ? await table.NewestAsync(db, _most).ConfigureAwait(false)
-                    : await table.FindAsync(db, asked["of"]).ConfigureAwait(false) is { } one ? [one]
+                arguments["of"].Length == 0 ? await table.NewestAsync(db, _limit).ConfigureAwait(false)
+                    : await table.FindAsync(db, arguments["of"]).ConfigureAwait(false) is { } found ? [found]
                     : [],
                 erasure =>
                     new()
@@ -67,15 +72,17 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
     private async Task<JsonObject> EventsAsync(EventTable events) =>
         new()
         {
-            ["decisions"] = Shown.Table(await events.NewestAsync(_most, [ClusterEvent.Lost]).ConfigureAwait(false), e =>
-                new()
-                {
-                    ["at"] = Shown.Time(e.At),
-                    ["decision"] = e.Text,
-                    ["inputs"] = e.Inputs,
-                }
+            ["decisions"] = Shown.Table(
+                await events.NewestAsync(_limit, [ClusterEvent.Lost]).ConfigureAwait(false),
+                e =>
+                    new()
+                    {
+                        ["at"] = Shown.Time(e.At),
+                        ["decision"] = e.Text,
+                        ["inputs"] = e.Inputs,
+                    }
             ),
-            ["events"] = Shown.Table(await events.NewestAsync(_most, ClusterEvent.Kinds).ConfigureAwait(false), e =>
+            ["events"] = Shown.Table(await events.NewestAsync(_limit, ClusterEvent.Kinds).ConfigureAwait(false), e =>
                 new()
                 {
                     ["at"] = Shown.Time(e.At),
@@ -85,28 +92,30 @@ internal sealed class Views(NodeState node, AdminSources sources, StoreSession d
             ),
         };
 
-    private async Task<JsonObject> JobsAsync(JobTable ledger)
+    private async Task<JsonObject> JobsAsync(JobTable table)
     {
-        if (asked["id"].Length > 0)
+        if (arguments["id"].Length > 0)
             return new()
             {
                 ["jobs"] = Shown.Table(
                     [
-                        await ledger.FindAsync(asked.Id("id")).ConfigureAwait(false)
-                            ?? throw new ArgumentException($"There is no job {asked["id"]}."),
+                        await table.FindAsync(arguments.Id("id")).ConfigureAwait(false)
+                            ?? throw new ArgumentException($"There is no job {arguments["id"]}."),
                     ],
                     Row
                 ),
             };
-        var (counts, jobs, snapshot) = (new JsonObject(), new List<Job>(), node.Membership!.Snapshot);
+        var counts = new JsonObject();
+        var jobs = new List<Job>();
+        var snapshot = node.Membership!.Snapshot;
         JobState[] states =
-            asked["state"].Length > 0
-                ? [asked.Choice<JobState>("state")]
+            arguments["state"].Length > 0
+                ? [arguments.Choice<JobState>("state")]
                 : [JobState.Running, JobState.Queued, JobState.Failed, JobState.Done, JobState.Cancelled];
         foreach (var state in states)
         {
-            counts[$"{state}".ToLowerInvariant()] = await ledger.CountAsync(state).ConfigureAwait(false);
-            jobs.AddRange(await ledger.NewestAsync(state, Math.Max(1, _most / states.Length)).ConfigureAwait(false));
+            counts[$"{state}".ToLowerInvariant()] = await table.CountAsync(state).ConfigureAwait(false);
+            jobs.AddRange(await table.NewestAsync(state, Math.Max(1, _limit / states.Length)).ConfigureAwait(false));
         }
         return new()
         {

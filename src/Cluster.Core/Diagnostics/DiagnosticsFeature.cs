@@ -23,7 +23,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    /// <summary>Faults first.</summary>
+    /// <summary>The node's current findings, with errors before warnings.</summary>
     public ImmutableArray<Finding> Findings => _diagnostics?.Findings ?? [];
 
     public ImmutableArray<BackgroundTaskStatus> Tasks => [.. _tasks?.Status ?? []];
@@ -31,7 +31,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     /// <inheritdoc cref="NodeDiagnostics.IsUnfenced" />
     public bool IsUnfenced => _diagnostics is { IsUnfenced: true };
 
-    /// <summary>Null before the node looks for the others.</summary>
+    /// <summary>The shard counts of all regions; null until the node starts joining.</summary>
     public ShardCensus? Shards { get; private set; }
 
     public override void Configure(NodeContext context) => _tasks = context.Tasks;
@@ -41,11 +41,18 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        ImmutableArray<string> ours = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
-        _diagnostics = new NodeDiagnostics(context.System, membership, node.Store, ours, context.Warnings, context.Log)
+        ImmutableArray<string> ownRegionNames = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
+        _diagnostics = new NodeDiagnostics(
+            context.System,
+            membership,
+            node.Store,
+            ownRegionNames,
+            context.Warnings,
+            context.Tasks,
+            node.Clock,
+            context.Log
+        )
         {
-            Clock = node.Clock,
-            Tasks = context.Tasks,
             Logged = context.Doubts,
             OnlyReports = !node.OwnsCluster,
         };

@@ -4,21 +4,30 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>The findings of running nodes, for a tool that has only the database.</summary>
+/// <summary>
+/// The table of the diagnostic findings of running nodes, for tools that can reach only the database.
+/// </summary>
+/// <remarks>The column <c>life</c> is the incarnation's id, and <c>said</c> is the finding's text.</remarks>
 internal static class FindingTable
 {
     public const string Name = "ac_finding";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            $"CREATE TABLE IF NOT EXISTS {store.Table(Name)}(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)",
+            $"CREATE TABLE IF NOT EXISTS {store.Table(Name)}"
+                + "(life BIGINT NOT NULL, kind TEXT NOT NULL, is_fault INTEGER NOT NULL, said TEXT NOT NULL)",
         ];
 
-    /// <summary>It has no key, and PostgreSQL deletes no rows from such a table while a publication includes it.</summary>
+    /// <summary>
+    /// Returns the statements that set a replica identity. The table has no key, and PostgreSQL rejects deletes from
+    /// such a table while a publication includes it.
+    /// </summary>
     public static IReadOnlyList<string> ReplicaIdentity(StoreAddress store) =>
         store.Sql.ReplicateWithoutKey(store.Table(Name));
 
-    /// <summary>Replaces the earlier findings of this incarnation.</summary>
+    /// <summary>
+    /// Replaces the findings of this incarnation, and deletes those of incarnations that are not members.
+    /// </summary>
     public static async Task<bool> WriteAsync(
         StoreSession db,
         StoreAddress store,
@@ -28,7 +37,10 @@ internal static class FindingTable
     {
         await db.RunAllAsync([
                 new(
-                    $"DELETE FROM {store.Table(Name)} WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')",
+                    $"""
+                    DELETE FROM {store.Table(Name)}
+                    WHERE life = @life OR life NOT IN (SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')
+                    """,
                     ("life", incarnationId)
                 ),
                 .. findings.Select(f => new StoreStatement(
@@ -52,11 +64,17 @@ internal static class FindingTable
                 .ConfigureAwait(false)
         ).ToLookup(f => f.IncarnationId, f => f.Found);
 
-    /// <summary>Of members, each once.</summary>
+    /// <summary>Returns the distinct findings of all current members.</summary>
     public static Task<List<Finding>> ReadAsync(StoreSession db, StoreAddress store) =>
         db.ReadAsync(
             Read,
-            $"SELECT DISTINCT kind, is_fault, said FROM {store.Table(Name)} JOIN {store.Table("ac_life")} ON id = life WHERE state = 'In' ORDER BY kind, said"
+            $"""
+            SELECT DISTINCT kind, is_fault, said
+            FROM {store.Table(Name)}
+            JOIN {store.Table("ac_life")} ON id = life
+            WHERE state = 'In'
+            ORDER BY kind, said
+            """
         );
 
     private static Finding Read(DbDataReader row) => new(row.GetString(0), row.GetInt32(1) != 0, row.GetString(2));

@@ -11,67 +11,82 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Diagnostics;
 
 /// <summary>
-/// Checks a running node, reports its findings, and ends its incarnation if nothing else can fix a fault.
+/// Periodically checks a running node and reports its findings. If only a restart can fix an error, it ends the node's
+/// incarnation.
 /// </summary>
-/// <param name="system">Of the node.</param>
-/// <param name="membership">Its incarnation, which is a member.</param>
-/// <param name="store">Its store.</param>
-/// <param name="ownTypes">Regions that every node has. Those of the program may lack a coordinator for reasons that no new start mends.</param>
-/// <param name="warnings">Those of its features.</param>
-/// <param name="log">Told each finding once.</param>
+/// <param name="system">The node's actor system.</param>
+/// <param name="membership">The membership agent of the node, which has already joined.</param>
+/// <param name="store">The cluster's database.</param>
+/// <param name="ownTypes">
+/// The names of ActorCluster's own regions. Only these cause a restart, because an application's region may lack a
+/// coordinator for reasons that a restart does not fix.
+/// </param>
+/// <param name="warnings">Returns the current warnings of the node's features.</param>
+/// <param name="tasks">Runs the node's background tasks, and reports their failures.</param>
+/// <param name="clock">Times the rounds.</param>
+/// <param name="log">Receives each finding once.</param>
 internal sealed class NodeDiagnostics(
     ActorSystem system,
     MembershipAgent membership,
     StoreAddress store,
     ImmutableArray<string> ownTypes,
     Func<IEnumerable<string>> warnings,
+    TaskRunner tasks,
+    TimeProvider clock,
     ILogger log
 )
 {
-    /// <summary>In rounds without a coordinator. The oldest, which should have it, begins anew first: that may mend all others.</summary>
-    private const int ToldAfter = 2,
-        OldestAnewAfter = 3,
-        AnewAfter = 6;
+    // These thresholds count consecutive rounds in which a region has no coordinator. The oldest node, which should
+    // host the coordinator, restarts first, because that may fix all others.
+    private const int ReportAfterRounds = 2;
+    private const int RestartOldestAfterRounds = 3;
+    private const int RestartAfterRounds = 6;
 
+    /// <summary>The number of newest journal events that are checked for duplicates.</summary>
     private const int NewestEvents = 100_000;
 
     private readonly RegionChecks _regions = new(system);
-    private long _disturbedAt;
+    private long _lastUnstableAt;
     private int _failedWrites;
-    private Dictionary<string, int> _orphans = [];
-    private HashSet<RegionChecks.Twin> _twins = [];
-    private List<Finding> _ofStore = [];
-    private ImmutableArray<Finding> _found = [];
-    private ImmutableArray<Finding> _written = [];
-
-    public required TimeProvider Clock { get; init; }
-
-    public required TaskRunner Tasks { get; init; }
+    private Dictionary<string, int> _roundsWithoutCoordinator = [];
+    private HashSet<RegionChecks.Twin> _previousDuplicates = [];
+    private List<Finding> _databaseFindings = [];
+    private ImmutableArray<Finding> _findings = [];
+    private ImmutableArray<Finding> _storedFindings = [];
 
     /// <summary>Warnings about settings that were logged at the start.</summary>
     public IReadOnlyList<string> Logged { get; init; } = [];
 
-    /// <summary>The application runs the cluster: only our regions are checked, and no node is restarted or downed.</summary>
+    /// <summary>
+    /// True if the application runs the cluster. Then only ActorCluster's own regions are checked, and no node is
+    /// restarted or downed.
+    /// </summary>
     public bool OnlyReports { get; init; }
 
-    /// <summary>Of the last round, and what happens to writes right now; faults first.</summary>
+    /// <summary>The findings of the last round and the current write failures, with errors before warnings.</summary>
     public ImmutableArray<Finding> Findings =>
-        [.. OfWrites.Union(_found.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
+        [.. WriteFindings.Union(_findings.Where(f => f.Kind != Finding.WritesFail)).OrderByDescending(f => f.IsFault)];
 
-    /// <summary>While the database does not answer at all, the node says that instead.</summary>
-    private IEnumerable<Finding> OfWrites => membership.StoreFault is null ? store.Health.Findings() : [];
+    /// <summary>
+    /// The findings about failing writes. There are none while the database is unavailable, which the node reports
+    /// instead.
+    /// </summary>
+    private IEnumerable<Finding> WriteFindings => membership.StoreFault is null ? store.Health.Findings() : [];
 
-    /// <summary>Nothing keeps two owners from writing: rooms must write nothing.</summary>
-    public bool IsUnfenced => _ofStore.Exists(static f => f.IsFault);
+    /// <summary>
+    /// True if the database cannot stop two owners of an entity from both writing, for example because a unique key is
+    /// missing. Rooms must then not write.
+    /// </summary>
+    public bool IsUnfenced => _databaseFindings.Exists(static f => f.IsFault);
 
-    /// <summary>Looks at the store now, and at everything again and again from then on.</summary>
-    public async Task StartAsync(TimeSpan every)
+    /// <summary>Checks the database once, and then starts the periodic rounds of all checks.</summary>
+    public async Task StartAsync(TimeSpan interval)
     {
-        await ConcludeAsync([]).ConfigureAwait(false);
+        await PublishFindingsAsync([]).ConfigureAwait(false);
         _ = Task.Run(async () =>
         {
             while (
-                await Task.WhenAny(membership.Ended, system.WhenTerminated, Task.Delay(every, Clock))
+                await Task.WhenAny(membership.Ended, system.WhenTerminated, Task.Delay(interval, clock))
                     .ConfigureAwait(false)
                     is var first
                 && first != membership.Ended
@@ -80,7 +95,7 @@ internal sealed class NodeDiagnostics(
             {
                 try
                 {
-                    await ConcludeAsync(await OfRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false);
+                    await PublishFindingsAsync(await CheckRegionsAsync().ConfigureAwait(false)).ConfigureAwait(false);
                 }
                 catch (Exception cause)
                 {
@@ -91,119 +106,151 @@ internal sealed class NodeDiagnostics(
         });
     }
 
-    private async Task ConcludeAsync(List<Finding> ofRegions)
+    /// <summary>
+    /// Checks the database, combines all findings, logs the new ones, and stores those of this node if they have
+    /// changed.
+    /// </summary>
+    private async Task PublishFindingsAsync(List<Finding> regionFindings)
     {
-        await using var line = new StoreLine(store);
+        await using var connection = new StoreLine(store);
         try
         {
-            _ofStore = await line.ReadAsync(db => OfStoreAsync(StoreChecks.Of(db, store))).ConfigureAwait(false);
+            _databaseFindings = await connection
+                .ReadAsync(db => CheckDatabaseAsync(StoreChecks.Of(db, store)))
+                .ConfigureAwait(false);
         }
-        catch (StoreUnavailableException failed)
+        catch (StoreUnavailableException cause)
         {
             // The last findings remain. The membership agent reports an outage.
-            if (membership.StoreFault is null && !StoreErrors.IsOutage(failed))
-                log.NotExamined(failed.Message);
+            if (membership.StoreFault is null && !StoreErrors.IsOutage(cause))
+                log.NotExamined(cause.Message);
         }
-        ImmutableArray<Finding> ofNode =
+        ImmutableArray<Finding> nodeFindings =
         [
-            .. OfWrites,
-            .. ofRegions,
-            .. Tasks.Findings,
+            .. WriteFindings,
+            .. regionFindings,
+            .. tasks.Findings,
             .. warnings().Concat(Logged).Select(Finding.OfSettings),
         ];
-        foreach (var news in _ofStore.Concat(ofNode).Except(_found).Where(f => !Logged.Contains(f.Text)))
-            log.Found(news.IsFault ? LogLevel.Error : LogLevel.Warning, news.Text);
-        _found = [.. _ofStore, .. ofNode];
-        if (ofNode.SequenceEqual(_written))
+        foreach (
+            var finding in _databaseFindings.Concat(nodeFindings).Except(_findings).Where(f => !Logged.Contains(f.Text))
+        )
+            log.Found(finding.IsFault ? LogLevel.Error : LogLevel.Warning, finding.Text);
+        _findings = [.. _databaseFindings, .. nodeFindings];
+        if (nodeFindings.SequenceEqual(_storedFindings))
             return;
         try
         {
-            await line.WriteAsync(db => FindingTable.WriteAsync(db, store, membership.Self.Id, ofNode))
+            await connection
+                .WriteAsync(db => FindingTable.WriteAsync(db, store, membership.Self.Id, nodeFindings))
                 .ConfigureAwait(false);
-            _written = ofNode;
+            _storedFindings = nodeFindings;
             _failedWrites = 0;
         }
-        catch (StoreUnavailableException failed)
+        catch (StoreUnavailableException cause)
         {
-            // The next round tries again. An outage is reported elsewhere, and one failure may be the start of one.
+            // The next round tries again. Only the second failure is logged, because the first may be the start of an
+            // outage, which is reported elsewhere.
             if (membership.StoreFault is null && ++_failedWrites == 2)
-                log.FindingsNotStored(failed.Message);
+                log.FindingsNotStored(cause.Message);
         }
     }
 
-    private async Task<List<Finding>> OfStoreAsync(StoreChecks exam)
+    private async Task<List<Finding>> CheckDatabaseAsync(StoreChecks checks)
     {
-        var keys = await exam.KeysAsync().ConfigureAwait(false);
-        if (keys.Count > 0)
-            _ofStore = keys; // Without any index the next question may take too long.
-        var doubles = keys.Count > 0 ? await exam.DoublesAsync(NewestEvents).ConfigureAwait(false) : [];
+        var missingKeys = await checks.KeysAsync().ConfigureAwait(false);
+
+        // Publish these first, because the next query may take very long on a table without an index.
+        if (missingKeys.Count > 0)
+            _databaseFindings = missingKeys;
+        var duplicateEvents =
+            missingKeys.Count > 0 ? await checks.DoublesAsync(NewestEvents).ConfigureAwait(false) : [];
         return
         [
-            .. keys,
-            .. doubles
+            .. missingKeys,
+            .. duplicateEvents
                 .Take(1)
                 .Select(f => f with { Text = "Two owners have written the journal. actorcluster check says where." }),
-            .. await exam.ServerAsync().ConfigureAwait(false),
+            .. await checks.ServerAsync().ConfigureAwait(false),
         ];
     }
 
-    private async Task<List<Finding>> OfRegionsAsync()
+    /// <summary>
+    /// Checks the shard regions, and restarts or downs nodes for errors that persist over several rounds.
+    /// </summary>
+    private async Task<List<Finding>> CheckRegionsAsync()
     {
         var members = membership.Snapshot.Members.ToList();
         var isOldest = members.FirstOrDefault()?.Id == membership.Self.Id;
-        var orphans = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
-        var twins =
+        var withoutCoordinator = await _regions.WithoutCoordinatorAsync(IsChecked).ConfigureAwait(false);
+        var duplicates =
             isOldest && members.Count > 1 && !OnlyReports
                 ? await _regions.TwinsAsync(members).ConfigureAwait(false)
                 : [];
-        var forgetting = await _regions.ForgettingAsync().ConfigureAwait(false);
-        var isCalm = IsCalm(members);
-        if (!isCalm)
-            _disturbedAt = Clock.GetTimestamp();
+        var rememberEntitiesFindings = await _regions.ForgettingAsync().ConfigureAwait(false);
+        var isStable = IsStable(members);
+        if (!isStable)
+            _lastUnstableAt = clock.GetTimestamp();
 
-        // After a downing, the application's resolver has coordinators wait for its removal margin.
+        // After a downing, the application's split brain resolver makes coordinators wait for its removal margin.
         var isInMargin =
             OnlyReports
-            && _disturbedAt != 0
-            && Clock.GetElapsedTime(_disturbedAt) < Cluster.Get(system).DowningProvider.DownRemovalMargin;
-        if (!isCalm || isInMargin)
-            (orphans, twins) = ([], []);
-        _orphans = orphans.ToDictionary(type => type, type => _orphans.GetValueOrDefault(type) + 1);
-        var lasting = twins.Intersect(_twins).GroupBy(t => t with { Entity = "" }).Take(Finding.ToldMax).ToList();
-        _twins = twins;
+            && _lastUnstableAt != 0
+            && clock.GetElapsedTime(_lastUnstableAt) < Cluster.Get(system).DowningProvider.DownRemovalMargin;
+        if (!isStable || isInMargin)
+        {
+            withoutCoordinator = [];
+            duplicates = [];
+        }
 
+        _roundsWithoutCoordinator = withoutCoordinator.ToDictionary(
+            type => type,
+            type => _roundsWithoutCoordinator.GetValueOrDefault(type) + 1
+        );
+        var persistent = duplicates
+            .Intersect(_previousDuplicates)
+            .GroupBy(t => t with { Entity = "" })
+            .Take(Finding.ToldMax)
+            .ToList();
+        _previousDuplicates = duplicates;
+
+        var restartAfter = isOldest ? RestartOldestAfterRounds : RestartAfterRounds;
         if (
             !OnlyReports
-            && ownTypes.FirstOrDefault(type =>
-                _orphans.GetValueOrDefault(type) >= (isOldest ? OldestAnewAfter : AnewAfter)
-            )
-                is { } lost
+            && ownTypes.FirstOrDefault(type => _roundsWithoutCoordinator.GetValueOrDefault(type) >= restartAfter)
+                is { } regionName
         )
-            BeginAnew($"its region {lost} finds no coordinator");
-        // Nobody knows which of the two is right.
+            Restart($"its region {regionName} finds no coordinator");
+
+        // Both nodes with a duplicate shard must end, because it is unknown which of them is its rightful owner.
         foreach (
             var member in members
-                .Where(m => lasting.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id)))
+                .Where(m => persistent.Exists(t => t.Key.IsSameShard && (t.Key.First == m.Id || t.Key.Second == m.Id)))
                 .Reverse()
         )
         {
             if (member.Id == membership.Self.Id)
-                BeginAnew(DownReasons.Text(DownReason.DuplicateShard));
+                Restart(DownReasons.Text(DownReason.DuplicateShard));
             else
                 await membership.Table.DownAsync(member, DownReason.DuplicateShard).ConfigureAwait(false);
         }
         return
         [
-            .. forgetting,
-            .. _orphans.Where(o => o.Value >= ToldAfter).Select(o => Orphan(o.Key)),
-            .. lasting.Select(t => AliveTwice(t.Key, members)),
+            .. rememberEntitiesFindings,
+            .. _roundsWithoutCoordinator
+                .Where(o => o.Value >= ReportAfterRounds)
+                .Select(o => DescribeMissingCoordinator(o.Key)),
+            .. persistent.Select(t => DescribeDuplicate(t.Key, members)),
         ];
     }
 
     private bool IsChecked(string type) => !OnlyReports || ownTypes.Contains(type);
 
-    /// <summary>While members come, go or are not heard, regions are in disorder for reasons that pass.</summary>
-    private bool IsCalm(List<Incarnation> members) =>
+    /// <summary>
+    /// Returns true if no member is joining, leaving or unreachable. During such changes, regions are temporarily
+    /// inconsistent.
+    /// </summary>
+    private bool IsStable(List<Incarnation> members) =>
         membership.StoreFault is null
         && Cluster.Get(system).State is { Unreachable.IsEmpty: true } state
         && state.Members.All(m => m.Status == MemberStatus.Up)
@@ -215,31 +262,40 @@ internal sealed class NodeDiagnostics(
             )
         );
 
-    private Finding Orphan(string type) =>
-        new(
+    private Finding DescribeMissingCoordinator(string type)
+    {
+        var isOwn = ownTypes.Contains(type);
+        string advice;
+        if (OnlyReports)
+            advice =
+                "The oldest member of its role must host it. "
+                + "If that one runs an older build, use a role that only updated nodes have.";
+        else if (isOwn)
+            advice = "The node restarts if that lasts.";
+        else
+            advice = "Start the region on every node of its role; if it is there, restart the oldest of them.";
+        return new(
             Finding.NoCoordinator,
-            ownTypes.Contains(type),
-            $"The region {type} on {membership.Self.Name} finds no coordinator, so no shard of it opens. "
-                + (
-                    OnlyReports
-                        ? "The oldest member of its role must host it. If that one runs an older build, use a role that only updated nodes have."
-                    : ownTypes.Contains(type) ? "The node restarts if that lasts."
-                    : "Start the region on every node of its role; if it is there, restart the oldest of them."
-                )
+            isOwn,
+            $"The region {type} on {membership.Self.Name} finds no coordinator, so no shard of it opens. {advice}"
         );
+    }
 
-    /// <remarks>Names no entity: the status is open to everybody, and the names of rooms are not.</remarks>
-    private static Finding AliveTwice(RegionChecks.Twin twin, List<Incarnation> members) =>
+    /// <summary>
+    /// Describes a duplicate entity without its id, because the status is public and room names are not.
+    /// </summary>
+    private static Finding DescribeDuplicate(RegionChecks.Twin duplicate, List<Incarnation> members) =>
         new(
             Finding.AliveTwice,
             IsFault: true,
-            $"Entities of {twin.Type} are alive twice, on {members.Find(m => m.Id == twin.First)!.Name} and on {members.Find(m => m.Id == twin.Second)!.Name}. "
+            $"Entities of {duplicate.Type} are alive twice, on {members.Find(m => m.Id == duplicate.First)!.Name} "
+                + $"and on {members.Find(m => m.Id == duplicate.Second)!.Name}. "
                 + (
-                    twin.IsSameShard
+                    duplicate.IsSameShard
                         ? "Both nodes restart."
                         : "Nodes put them into different shards: give all the same extractor and number of shards."
                 )
         );
 
-    private void BeginAnew(string why) => membership.End(new NodeEnd(ExitCodes.Invariant, why, Restarts: true));
+    private void Restart(string reason) => membership.End(new NodeEnd(ExitCodes.Invariant, reason, Restarts: true));
 }

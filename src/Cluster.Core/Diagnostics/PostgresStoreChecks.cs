@@ -4,15 +4,18 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
+/// <summary>
+/// The database checks that are specific to PostgreSQL: server settings, replication and the journal's sequence.
+/// </summary>
 internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
     public override async Task<List<Finding>> ServerAsync() =>
         [
-            .. await SettingsAsync().ConfigureAwait(false),
+            .. await CheckSettingsAsync().ConfigureAwait(false),
             .. (await Replication.ReadAsync(Db, Store).ConfigureAwait(false))?.Findings ?? [],
         ];
 
-    private Task<List<Finding>> SettingsAsync() =>
+    private Task<List<Finding>> CheckSettingsAsync() =>
         Db.ReadAsync(
             row =>
                 Finding.OfSettings(
@@ -20,18 +23,22 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                     {
                         "recovery" => PostgresHosts.ReadOnly,
                         "encoding" =>
-                            "The database's encoding is not UTF8, so names, titles and topics with other characters are rejected. Restore a backup into a UTF8 database.",
+                            "The database's encoding is not UTF8, so names, titles and topics with other characters "
+                                + "are rejected. Restore a backup into a UTF8 database.",
                         "connections" =>
-                            "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. Raise max_connections.",
-                        var off =>
-                            $"PostgreSQL has {off} = off, so a power failure loses messages that were acknowledged. Set it to on.",
+                            "PostgreSQL has less than a tenth of its connections left, and rooms that wake need more. "
+                                + "Raise max_connections.",
+                        var setting => $"PostgreSQL has {setting} = off, "
+                            + "so a power failure loses messages that were acknowledged. Set it to on.",
                     }
                 ),
             $"""
             SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
             UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresFitness.NarrowEncoding})
             UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
-            UNION ALL SELECT 'connections' WHERE (SELECT sum(numbackends) FROM pg_stat_database) > 0.9 * CAST(current_setting('max_connections') AS integer)
+            UNION ALL SELECT 'connections'
+                WHERE (SELECT sum(numbackends) FROM pg_stat_database)
+                    > 0.9 * CAST(current_setting('max_connections') AS integer)
             """
         );
 

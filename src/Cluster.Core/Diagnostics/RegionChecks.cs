@@ -6,28 +6,31 @@ using Akka.DistributedData;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Asks shard regions what they do not say by themselves.</summary>
+/// <summary>Queries shard regions for problems that Akka does not report by itself.</summary>
 internal sealed class RegionChecks(ActorSystem system)
 {
-    private static readonly TimeSpan Within = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(4);
 
     private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
 
-    /// <summary>Entity types whose region here gets no answer from a coordinator.</summary>
+    /// <summary>Returns the entity types whose local region gets no reply from a coordinator.</summary>
     public async Task<List<string>> WithoutCoordinatorAsync(Func<string, bool> isChecked)
     {
         var types = _sharding.ShardTypeNames.Where(isChecked).Order(StringComparer.Ordinal).ToList();
-        var answers = await Task.WhenAll(
+        var replies = await Task.WhenAll(
                 types.Select(type => AskAsync<CurrentRegions>(_sharding.ShardRegion(type), GetCurrentRegions.Instance))
             )
             .ConfigureAwait(false);
-        return [.. types.Where((_, i) => answers[i] is not { Regions.Count: > 0 })];
+        return [.. types.Where((_, i) => replies[i] is not { Regions.Count: > 0 })];
     }
 
-    /// <summary>Entities that two members have. Each is asked itself: a coordinator knows only what should be. One that has just moved may be among them.</summary>
+    /// <summary>
+    /// Returns the entities that run on two members. Each member is asked directly, because a coordinator knows only
+    /// the intended allocation. The result may include an entity that has just moved.
+    /// </summary>
     public async Task<HashSet<Twin>> TwinsAsync(IReadOnlyList<Incarnation> members)
     {
-        var twins = new HashSet<Twin>();
+        var duplicates = new HashSet<Twin>();
         foreach (var type in _sharding.ShardTypeNames)
         {
             var path = _sharding.ShardRegion(type).Path.ToStringWithoutAddress();
@@ -40,67 +43,65 @@ internal sealed class RegionChecks(ActorSystem system)
                     )
                 )
                 .ConfigureAwait(false);
-            var homes = new Dictionary<string, (long IncarnationId, string Shard)>(StringComparer.Ordinal);
+            var locations = new Dictionary<string, (long IncarnationId, string Shard)>(StringComparer.Ordinal);
             foreach (
                 var (member, shard) in members.SelectMany((m, i) => states[i]?.Shards.Select(shard => (m, shard)) ?? [])
             )
             {
                 foreach (var entity in shard.EntityIds)
-                    if (!homes.TryAdd(entity, (member.Id, shard.ShardId)))
-                        twins.Add(
+                    if (!locations.TryAdd(entity, (member.Id, shard.ShardId)))
+                        duplicates.Add(
                             new Twin(
                                 type,
                                 entity,
-                                homes[entity].IncarnationId,
+                                locations[entity].IncarnationId,
                                 member.Id,
-                                homes[entity].Shard == shard.ShardId
+                                locations[entity].Shard == shard.ShardId
                             )
                         );
             }
         }
-        return twins;
+        return duplicates;
     }
 
     /// <summary>
-    /// A warning if a region of the application remembers its entities in the replicator that our regions share, which keeps nothing on disk.
+    /// Returns a warning if an application's region remembers its entities in the replicator that our regions share,
+    /// which is not durable.
     /// </summary>
     /// <remarks>Akka has one replicator for each role, and the first region decides whether it is durable.</remarks>
     public async Task<List<Finding>> ForgettingAsync()
     {
         const string Replicator = "/system/sharding/replicator";
-        if (
-            (
-                await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null))
-                    .ConfigureAwait(false)
-            )?.Subject
-            is not { } replicator
-        )
+        var identity = await AskAsync<ActorIdentity>(system.ActorSelection(Replicator), new Identify(null))
+            .ConfigureAwait(false);
+        if (identity?.Subject is not { } replicator)
             return [];
         var keys = await AskAsync<GetKeysIdsResult>(replicator, Dsl.GetKeyIds).ConfigureAwait(false);
         if (keys?.Keys.Any(key => key.StartsWith("shard-", StringComparison.Ordinal)) != true)
             return [];
-        var store = await AskAsync<ActorIdentity>(
+        var durableStore = await AskAsync<ActorIdentity>(
                 system.ActorSelection($"{Replicator}/durableStore"),
                 new Identify(null)
             )
             .ConfigureAwait(false);
-        return store is { Subject: null }
-            ?
-            [
-                Finding.OfSettings(
-                    "A shard region without a role remembers its entities in distributed data, which forgets them when all nodes restart. "
-                        + "Set its RememberEntitiesStore to Eventsourced, or give it a role."
-                ),
-            ]
-            : [];
+        if (durableStore is not { Subject: null })
+            return [];
+        return
+        [
+            Finding.OfSettings(
+                "A shard region without a role remembers its entities in distributed data, "
+                    + "which forgets them when all nodes restart. "
+                    + "Set its RememberEntitiesStore to Eventsourced, or give it a role."
+            ),
+        ];
     }
 
-    private static async Task<T?> AskAsync<T>(ICanTell whom, object question)
+    private static async Task<T?> AskAsync<T>(ICanTell target, object message)
         where T : class
     {
         try
         {
-            return await whom.Ask<object>(question, Within).ConfigureAwait(false) as T;
+            return await target.Ask<object>(message, s_askTimeout).ConfigureAwait(false) as T;
         }
         catch (AskTimeoutException)
         {
@@ -108,6 +109,6 @@ internal sealed class RegionChecks(ActorSystem system)
         }
     }
 
-    /// <summary>An entity that runs on two incarnations.</summary>
+    /// <summary>An entity that runs on two node incarnations, whose ids are <c>First</c> and <c>Second</c>.</summary>
     internal sealed record Twin(string Type, string Entity, long First, long Second, bool IsSameShard);
 }

@@ -6,25 +6,30 @@ using Npgsql;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>A server that streams the primary's write-ahead log.</summary>
-/// <param name="Name">Its <c>application_name</c>.</param>
-/// <param name="Address">Empty for a Unix socket.</param>
-/// <param name="IsSynchronous">Commits wait for its disk.</param>
-/// <param name="LagBytes">How much of the log is not on its disk yet.</param>
-/// <param name="LagSeconds">How long it took to store the newest log.</param>
+/// <summary>A PostgreSQL standby server that streams the primary's write-ahead log.</summary>
+/// <param name="Name">The standby's <c>application_name</c>.</param>
+/// <param name="Address">The standby's address; empty for a Unix socket.</param>
+/// <param name="IsSynchronous">True if commits wait until the standby has flushed them to disk.</param>
+/// <param name="LagBytes">The amount of log that the standby has not flushed yet.</param>
+/// <param name="LagSeconds">How long the standby took to flush the newest log records.</param>
 internal sealed record Standby(string Name, string Address, bool IsSynchronous, long LagBytes, double LagSeconds);
 
-/// <summary>How many servers have each commit. It is read from PostgreSQL, so it holds with any failover manager.</summary>
-/// <param name="Primary">Its address; empty for a Unix socket.</param>
-/// <param name="Hosts">How many hosts the connection string names.</param>
-/// <param name="Standbys">Null if there are some, but the role may not see their state.</param>
+/// <summary>
+/// The replication state of the database. It is read from PostgreSQL itself, so it is valid with any failover manager.
+/// </summary>
+/// <param name="Primary">The primary's address; empty for a Unix socket.</param>
+/// <param name="Hosts">The number of hosts in the connection string.</param>
+/// <param name="Standbys">
+/// The connected standbys; null if there are some, but the database role may not see their state.
+/// </param>
 internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Standby>? Standbys)
 {
     /// <summary>Logical subscribers and base backups are left out, since they cannot take over.</summary>
     private const string Query = """
         SELECT coalesce(host(inet_server_addr()), ''), r.pid IS NOT NULL, r.state IS NOT NULL,
             r.application_name, coalesce(host(r.client_addr), ''),
-            r.sync_state IN ('sync', 'quorum') AND r.state = 'streaming' AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
+            r.sync_state IN ('sync', 'quorum') AND r.state = 'streaming'
+                AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
             CAST(coalesce(greatest(pg_current_wal_lsn() - r.flush_lsn, 0), 0) AS BIGINT),
             CAST(coalesce(extract(epoch FROM r.flush_lag), 0) AS DOUBLE PRECISION)
         FROM (SELECT WHERE NOT pg_is_in_recovery()) primary_server
@@ -34,14 +39,22 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         """;
 
     /// <summary>
-    /// The servers whose disks have a commit when it is acknowledged: 1, or 2 for two and more. Null if that is not known.
+    /// The number of servers that have a commit on disk when it is acknowledged: 1, or 2 for two or more. Null if it is
+    /// unknown.
     /// </summary>
-    public int? Copies =>
-        Standbys is null ? null
-        : Standbys.Any(standby => standby.IsSynchronous) ? 2
-        : 1;
+    public int? Copies
+    {
+        get
+        {
+            if (Standbys is null)
+                return null;
+            return Standbys.Any(standby => standby.IsSynchronous) ? 2 : 1;
+        }
+    }
 
-    /// <summary>A database that stands alone is not reported: nobody expects a second copy of it.</summary>
+    /// <summary>
+    /// The warnings about replication. A single host without standbys causes none, because no second copy is expected.
+    /// </summary>
     public IEnumerable<Finding> Findings =>
         this switch
         {
@@ -67,7 +80,7 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
             ],
         };
 
-    /// <summary>Null for SQLite, and on a standby.</summary>
+    /// <summary>Reads the replication state. Returns null for SQLite, and when connected to a standby.</summary>
     public static async Task<Replication?> ReadAsync(StoreSession db, StoreAddress store)
     {
         if (!store.IsPostgres)
@@ -100,7 +113,7 @@ internal sealed record Replication(string Primary, int Hosts, IReadOnlyList<Stan
         );
     }
 
-    /// <summary>A row for each server, for the control centre and the tool.</summary>
+    /// <summary>Returns a row for each server, for the control centre and the command-line tool.</summary>
     public JsonArray ToRows()
     {
         var state = Copies switch

@@ -4,7 +4,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>SQLite has no server and no sequence to check.</summary>
+/// <summary>
+/// The database checks for SQLite. It has no server and no sequence, so only its integrity is checked here.
+/// </summary>
 internal sealed class SqliteStoreChecks(StoreSession db, StoreAddress store) : StoreChecks(db, store)
 {
     public override Task<List<Finding>> ServerAsync() => Task.FromResult<List<Finding>>([]);

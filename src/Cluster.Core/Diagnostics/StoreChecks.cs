@@ -5,11 +5,16 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Looks whether the store is as the promises need it. Only reads.</summary>
+/// <summary>
+/// Read-only checks that the database can uphold the cluster's guarantees. Each check returns a finding for each
+/// problem.
+/// </summary>
 internal abstract class StoreChecks(StoreSession db, StoreAddress store)
 {
-    /// <summary>The keys by which only the first of two writers wins; columns by the alphabet.</summary>
-    private static readonly (string Table, string Columns)[] Keys =
+    /// <summary>
+    /// The unique keys that make the second of two conflicting writers fail. The columns are in alphabetical order.
+    /// </summary>
+    private static readonly (string Table, string Columns)[] s_requiredKeys =
     [
         (JournalSchema.Journal, "persistence_id, sequence_number"),
         (JournalSchema.Snapshots, "persistence_id, sequence_number"),
@@ -31,7 +36,10 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
 
     public Task<HashSet<string>> TablesAsync() => Migrations.TablesAsync(Db, Store);
 
-    /// <summary>Tables that have lost their key, as by a copy of the rows alone. Quick.</summary>
+    /// <summary>
+    /// Finds tables that have lost their unique key, for example because only their rows were copied. This check is
+    /// fast.
+    /// </summary>
     public async Task<List<Finding>> KeysAsync()
     {
         var columns = await Db.ReadAsync(
@@ -40,31 +48,39 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
                 ("schema", Store.Schema)
             )
             .ConfigureAwait(false);
-        var there = columns
+        var existingKeys = columns
             .GroupBy(
                 c => (c.Table, c.Key),
-                (of, key) => (of.Table, string.Join(", ", key.Select(c => c.Column).Order(StringComparer.Ordinal)))
+                (index, indexColumns) =>
+                    (index.Table, string.Join(", ", indexColumns.Select(c => c.Column).Order(StringComparer.Ordinal)))
             )
             .ToHashSet();
         var tables = await TablesAsync().ConfigureAwait(false);
         return
         [
-            .. Keys.Where(k => tables.Contains(k.Table) && !there.Contains(k))
-                .Select(k => new Finding(
+            .. s_requiredKeys
+                .Where(required => tables.Contains(required.Table) && !existingKeys.Contains(required))
+                .Select(required => new Finding(
                     Finding.NoUniqueKey,
                     IsFault: true,
-                    $"{k.Table} has no unique key, so two owners could both write. Run: CREATE UNIQUE INDEX {k.Table}_key ON {Store.Table(k.Table)}({k.Columns})"
+                    $"{required.Table} has no unique key, so two owners could both write. "
+                        + $"Run: CREATE UNIQUE INDEX {required.Table}_key "
+                        + $"ON {Store.Table(required.Table)}({required.Columns})"
                 )),
         ];
     }
 
-    /// <summary>Settings of the server by which acknowledged messages can be lost. Quick.</summary>
+    /// <summary>
+    /// Finds server settings that can lose acknowledged messages or make writes fail. This check is fast.
+    /// </summary>
     public abstract Task<List<Finding>> ServerAsync();
 
-    /// <summary>A sequence of positions that is behind the journal. Quick.</summary>
+    /// <summary>
+    /// Checks that the sequence that assigns journal positions is not behind the journal's rows. This check is fast.
+    /// </summary>
     public abstract Task<List<Finding>> SequenceAsync();
 
-    /// <summary>Has the database read all that it stores. Slow.</summary>
+    /// <summary>Finds corruption by making the database read all its data. This check is slow.</summary>
     public async Task<List<Finding>> DamageAsync()
     {
         try
@@ -77,34 +93,48 @@ internal abstract class StoreChecks(StoreSession db, StoreAddress store)
         }
     }
 
-    /// <summary>Numbers that were written twice, which takes a journal without its key. Reads so many of the newest events.</summary>
+    /// <summary>
+    /// Finds duplicate sequence numbers among the given number of newest events. They can occur only in a journal
+    /// without its unique key.
+    /// </summary>
     public Task<List<Finding>> DoublesAsync(long newest = long.MaxValue) =>
         Db.ReadAsync(
             row => new Finding(
                 Finding.TwoWriters,
                 IsFault: true,
-                $"Two owners have written {row.GetString(0)}, from event {row.GetInt64(1)} on. Stop all nodes, keep one row for each number, and give {JournalSchema.Journal} its key."
+                $"Two owners have written {row.GetString(0)}, from event {row.GetInt64(1)} on. "
+                    + $"Stop all nodes, keep one row for each number, and give {JournalSchema.Journal} its key."
             ),
             $"""
-            SELECT persistence_id, min(sequence_number) FROM (
-                SELECT persistence_id, sequence_number FROM {_journal} WHERE ordering > (SELECT max(ordering) FROM {_journal}) - @newest GROUP BY 1, 2 HAVING count(*) > 1) twice
-            GROUP BY 1 ORDER BY 1 LIMIT {Finding.ToldMax}
+            SELECT persistence_id, min(sequence_number)
+            FROM (
+                SELECT persistence_id, sequence_number
+                FROM {_journal}
+                WHERE ordering > (SELECT max(ordering) FROM {_journal}) - @newest
+                GROUP BY 1, 2
+                HAVING count(*) > 1) twice
+            GROUP BY 1
+            ORDER BY 1
+            LIMIT {Finding.ToldMax}
             """,
             ("newest", newest)
         );
 
-    /// <summary>The rooms of <see cref="JournalGaps"/>. Reads all events.</summary>
+    /// <summary>
+    /// Finds rooms that have lost events, using the query in <see cref="JournalGaps"/>. This check reads all events.
+    /// </summary>
     public Task<List<Finding>> GapsAsync() =>
         Db.ReadAsync(
             row => new Finding(
                 Finding.LostEvents,
                 IsFault: true,
-                $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."
+                $"{row.GetString(0)} has lost events: there are {row.GetInt64(3)} from {row.GetInt64(1)} "
+                    + $"to {row.GetInt64(2)}, and its snapshot holds {row.GetInt64(4)}. Restore a backup."
             ),
             $"{JournalGaps.Rooms(Store)} ORDER BY id LIMIT {Finding.ToldMax}",
             JournalGaps.Rehearsal
         );
 
-    /// <summary>Reads all data. Damage is returned, or thrown by the driver.</summary>
+    /// <summary>Reads all data. Corruption is either returned as a finding or thrown by the driver.</summary>
     protected abstract Task<List<Finding>> ReadAllAsync();
 }

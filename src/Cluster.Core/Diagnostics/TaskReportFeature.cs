@@ -7,17 +7,22 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Publishes the state of this node's background tasks, as a metric, as events and in the <see cref="TaskTable"/>.</summary>
+/// <summary>
+/// Publishes the state of this node's background tasks, as a metric, as events and in the <see cref="TaskTable"/>.
+/// </summary>
 internal sealed class TaskReportFeature(NodeState node) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("tasks", 1, TaskTable.Statements)];
 
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>While only the times change, an idle node writes them this seldom.</summary>
+    /// <summary>The interval between writes while only the tasks' timestamps change.</summary>
     private static readonly TimeSpan s_writeEvery = TimeSpan.FromSeconds(30);
 
-    /// <summary>The tasks whose failure is an event, and whose recovery is not one yet.</summary>
+    /// <summary>
+    /// The names of the tasks whose failure was reported as a cluster event, and whose recovery has not been reported
+    /// yet.
+    /// </summary>
     private readonly HashSet<string> _announced = [];
 
     private List<(
@@ -40,7 +45,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
             () => context.Tasks.Here.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
         );
         context.Run(
-            new("task-report", "The list of background tasks is out of date", s_lookEvery, _ =>
+            new("task-report", "The list of background tasks is out of date", s_pollInterval, _ =>
                 WriteAsync(context, membership)
             )
         );
@@ -64,15 +69,17 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
         return NextStep.AfterPeriod;
     }
 
+    /// <summary>Records a cluster event when a task starts failing, and another when it recovers.</summary>
     private void Announce(TaskHealth task)
     {
         var status = task.Status;
-        var works = !status.IsFailing && status.LastSuccess >= status.LastErrorAt.GetValueOrDefault();
-        var news =
-            task.Finding is { } finding && _announced.Add(task.Name) ? finding.Text
-            : works && _announced.Remove(task.Name) ? $"The background task {task.Name} works again on {node.Name}."
-            : null;
-        if (news is not null)
-            node.Events.Tell(ClusterEvent.New(ClusterEvent.Task, node.Name, news));
+        var isHealthy = !status.IsFailing && status.LastSuccess >= status.LastErrorAt.GetValueOrDefault();
+        string? text = null;
+        if (task.Finding is { } finding && _announced.Add(task.Name))
+            text = finding.Text;
+        else if (isHealthy && _announced.Remove(task.Name))
+            text = $"The background task {task.Name} works again on {node.Name}.";
+        if (text is not null)
+            node.Events.Tell(ClusterEvent.New(ClusterEvent.Task, node.Name, text));
     }
 }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorCluster.Hosting;
@@ -5,35 +6,51 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>The background tasks of all running nodes, for the control centre and the tool.</summary>
+/// <summary>
+/// The table with the status of the background tasks of all running nodes, for the control centre and the command-line
+/// tool.
+/// </summary>
 internal sealed class TaskTable(StoreAddress store, StoreSession db)
 {
     public const string Name = "ac_task";
     public const string Failing = "failing";
 
-    /// <summary>The state of the backups once no running node has a folder for them. No node would report them then.</summary>
+    /// <summary>
+    /// The state of the backup task when no running node has a backup folder. Without it, the task would silently
+    /// vanish from the list.
+    /// </summary>
     public const string Unhosted = "unhosted";
 
     private readonly string _tasks = store.Table(Name);
+    private readonly string _controllerHosts = store.Table("ac_controller_host");
     private readonly string _members = $"SELECT id FROM {store.Table("ac_life")} WHERE state = 'In'";
 
-    /// <summary>The times are in milliseconds since 1970, and 0 for never.</summary>
+    /// <summary>
+    /// Returns the statements that create the table. <c>life</c> is the incarnation's id. Times are in milliseconds
+    /// since 1970, and 0 means never.
+    /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
                     life BIGINT NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, is_failing INTEGER NOT NULL,
-                    succeeded_at BIGINT NOT NULL, failed_at BIGINT NOT NULL, error TEXT NOT NULL, running_since BIGINT NOT NULL,
-                    PRIMARY KEY(life, name))
+                    succeeded_at BIGINT NOT NULL, failed_at BIGINT NOT NULL, error TEXT NOT NULL,
+                    running_since BIGINT NOT NULL, PRIMARY KEY(life, name))
                 """,
         ];
 
-    /// <summary>Replaces the earlier rows of this incarnation.</summary>
+    /// <summary>
+    /// Replaces the rows of this incarnation, and deletes those of incarnations that are not members.
+    /// </summary>
     public Task WriteAsync(long incarnationId, IEnumerable<BackgroundTaskStatus> tasks) =>
         db.RunAllAsync([
             new($"DELETE FROM {_tasks} WHERE life = @life OR life NOT IN ({_members})", ("life", incarnationId)),
             .. tasks.Select(task => new StoreStatement(
-                $"INSERT INTO {_tasks} VALUES(@life, @name, @node, @failing, @succeeded, @failed, @error, @running) ON CONFLICT DO NOTHING",
+                $"""
+                INSERT INTO {_tasks}
+                VALUES(@life, @name, @node, @failing, @succeeded, @failed, @error, @running)
+                ON CONFLICT DO NOTHING
+                """,
                 ("life", incarnationId),
                 ("name", task.Name),
                 ("node", task.Node),
@@ -45,7 +62,7 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
             )),
         ]);
 
-    /// <summary>A row for each task and node, as operators get it.</summary>
+    /// <summary>Returns a row for each task and node, formatted for operators.</summary>
     public async Task<JsonArray> ReadAsync() =>
         [
             .. await db.ReadAsync(
@@ -53,12 +70,7 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
                     {
                         ["task"] = row.GetString(0),
                         ["node"] = row.GetString(1),
-                        ["state"] =
-                            row.GetString(1).Length == 0 ? Unhosted
-                            : row.GetInt32(2) == 1 ? Failing
-                            : row.GetInt64(6) > 0 ? "running"
-                            : row.GetInt64(3) > 0 ? "ok"
-                            : "waiting",
+                        ["state"] = StateOf(row),
                         ["since"] = TimeOf(row.GetInt64(6)),
                         ["lastSuccess"] = TimeOf(row.GetInt64(3)),
                         ["lastFailure"] = TimeOf(row.GetInt64(4)),
@@ -72,14 +84,27 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
                     SELECT name, '', 0, 0, 0, '', 0
                     FROM {store.Table("ac_controller")}
                     WHERE name = 'backup'
-                        AND name NOT IN (SELECT name FROM {store.Table(
-                        "ac_controller_host"
-                    )} WHERE life IN ({_members}))
+                        AND name NOT IN (SELECT name FROM {_controllerHosts} WHERE life IN ({_members}))
                     ORDER BY 1, 2
                     """
                 )
                 .ConfigureAwait(false),
         ];
+
+    private static string StateOf(DbDataReader row)
+    {
+        var hasNode = row.GetString(1).Length > 0;
+        if (!hasNode)
+            return Unhosted;
+        var isFailing = row.GetInt32(2) == 1;
+        if (isFailing)
+            return Failing;
+        var isRunning = row.GetInt64(6) > 0;
+        if (isRunning)
+            return "running";
+        var hasSucceeded = row.GetInt64(3) > 0;
+        return hasSucceeded ? "ok" : "waiting";
+    }
 
     private static string TimeOf(long unixMs) =>
         unixMs == 0

@@ -7,23 +7,25 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>Samples what this node does and uses, for the control centre and the metrics.</summary>
+/// <summary>
+/// Periodically samples this node's activity and resource usage, for the control centre and the metrics.
+/// </summary>
 /// <param name="node">The node's state.</param>
-/// <param name="data">Its data folder.</param>
+/// <param name="data">The node's data folder.</param>
 internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("usage", 1, UsageTable.Statements)];
 
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan FirstAfter = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_firstSampleDelay = TimeSpan.FromSeconds(2);
 
-    private readonly long _began = node.Clock.GetTimestamp();
-    private (long At, long Messages, TimeSpan Cpu) _before;
+    private readonly long _startedAt = node.Clock.GetTimestamp();
+    private (long At, long Messages, TimeSpan Cpu) _previous;
     private volatile LastBackup? _backup;
     private volatile Replication? _replication;
 
-    /// <summary>With the first digits of the commit, if the build names one.</summary>
+    /// <summary>The package version, with the first seven digits of the commit if the build has one.</summary>
     public static string Version { get; } =
         typeof(UsageFeature)
             .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
@@ -55,11 +57,11 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
         node.Meters.ShowGauge("database.standby.lag", "By", "The write-ahead log that the slowest standby lacks.", () =>
             _replication?.Standbys?.Max(standby => (long?)standby.LagBytes)
         );
-        _before = Counters();
+        _previous = ReadCounters();
         context.Run(
             new("usage", "The control centre's charts have a gap", Every, _ => SampleAsync(membership))
             {
-                FirstAfter = FirstAfter,
+                FirstAfter = s_firstSampleDelay,
                 Clock = node.Clock,
             }
         );
@@ -67,29 +69,31 @@ internal sealed class UsageFeature(NodeState node, string data) : NodeFeature
 
     private async Task<NextStep> SampleAsync(MembershipAgent membership)
     {
-        var now = Counters();
-        var seconds = node.Clock.GetElapsedTime(_before.At, now.At).TotalSeconds;
+        var now = ReadCounters();
+        var seconds = node.Clock.GetElapsedTime(_previous.At, now.At).TotalSeconds;
         var sample = new UsageSample(node.Name, Version)
         {
             IncarnationId = membership.Self.Id,
-            Uptime = node.Clock.GetElapsedTime(_began),
+            Uptime = node.Clock.GetElapsedTime(_startedAt),
             Connections = node.Meters.Connections(),
-            MessagesPerSecond = (now.Messages - _before.Messages) / seconds,
+            MessagesPerSecond = (now.Messages - _previous.Messages) / seconds,
             Latency = node.Meters.Latencies.Take(),
-            Cpu = Math.Min(1, (now.Cpu - _before.Cpu).TotalSeconds / seconds / Environment.ProcessorCount),
+            Cpu = Math.Min(1, (now.Cpu - _previous.Cpu).TotalSeconds / seconds / Environment.ProcessorCount),
             MemoryBytes = Environment.WorkingSet,
             FreeDiskBytes = FreeDiskBytes(),
         };
-        _before = now;
+        _previous = now;
         _backup = await node.AdminLine.ReadAsync(db => BackupFolder.LastAsync(node.Store, db)).ConfigureAwait(false);
         _replication = await node
             .AdminLine.ReadAsync(db => Replication.ReadAsync(db, node.Store))
             .ConfigureAwait(false);
         await node.AdminLine.TransactAsync(db => new UsageTable(node.Store, db).AddAsync(sample)).ConfigureAwait(false);
-        return NextStep.After(Every); // Not on the beat: rates are averages over whole periods.
+
+        // Wait a full interval instead of keeping a fixed schedule, so that each rate is averaged over a whole period.
+        return NextStep.After(Every);
     }
 
-    private (long At, long Messages, TimeSpan Cpu) Counters() =>
+    private (long At, long Messages, TimeSpan Cpu) ReadCounters() =>
         (node.Clock.GetTimestamp(), node.Meters.Messages, Environment.CpuUsage.TotalTime);
 
     private long? FreeDiskBytes()

@@ -3,12 +3,12 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Diagnostics;
 
-/// <summary>What a node did and used since its sample before.</summary>
+/// <summary>A node's activity and resource usage since its previous sample.</summary>
 internal sealed record UsageSample(string Node, string Version)
 {
     public long IncarnationId { get; init; }
 
-    /// <summary>By the database's clock, in milliseconds since 1970.</summary>
+    /// <summary>The time of the sample by the database's clock, in milliseconds since 1970.</summary>
     public long At { get; init; }
 
     public TimeSpan Uptime { get; init; }
@@ -17,19 +17,25 @@ internal sealed record UsageSample(string Node, string Version)
 
     public double MessagesPerSecond { get; init; }
 
-    /// <summary>Of commands to rooms; null if there were none.</summary>
+    /// <summary>The latency percentiles of commands to rooms; null if there were no commands.</summary>
     public (TimeSpan P50, TimeSpan P99)? Latency { get; init; }
 
-    /// <summary>Of all cores that the process may use, from 0 to 1.</summary>
+    /// <summary>The CPU usage as a share of all cores that the process may use, from 0 to 1.</summary>
     public double Cpu { get; init; }
 
     public long MemoryBytes { get; init; }
 
-    /// <summary>Null if the system does not tell.</summary>
+    /// <summary>The free disk space; null if it cannot be determined.</summary>
     public long? FreeDiskBytes { get; init; }
 }
 
-/// <summary>The last hour of each node's samples. It is in the database so that it outlasts the node, whose last minutes matter most.</summary>
+/// <summary>
+/// The table with the last hour of each node's usage samples. They are stored in the database so that they outlive a
+/// failed node, whose last minutes matter most.
+/// </summary>
+/// <remarks>
+/// The column <c>life</c> is the incarnation's id, and <c>millimessages</c> is the messages per second times 1,000.
+/// </remarks>
 internal sealed class UsageTable(StoreAddress store, StoreSession db)
 {
     public const string Name = "ac_usage";
@@ -37,29 +43,36 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
     public static readonly TimeSpan Kept = TimeSpan.FromHours(1);
 
     private const string Columns =
-        "node, version, life, at, uptime_ms, connections, millimessages, p50_us, p99_us, cpu_permille, memory, free_disk";
+        "node, version, life, at, uptime_ms, connections, millimessages, "
+        + "p50_us, p99_us, cpu_permille, memory, free_disk";
 
     private readonly string _table = store.Table(Name);
 
-    private string Oldest => $"{store.Sql.NowMs} - {(long)Kept.TotalMilliseconds}";
+    private string ExpiryTimeSql => $"{store.Sql.NowMs} - {(long)Kept.TotalMilliseconds}";
 
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-                    at BIGINT NOT NULL, node TEXT NOT NULL, version TEXT NOT NULL, life BIGINT NOT NULL, uptime_ms BIGINT NOT NULL, connections BIGINT NOT NULL,
-                    millimessages BIGINT NOT NULL, p50_us BIGINT NOT NULL, p99_us BIGINT NOT NULL, cpu_permille BIGINT NOT NULL, memory BIGINT NOT NULL,
-                    free_disk BIGINT NOT NULL, PRIMARY KEY(at, node))
+                    at BIGINT NOT NULL, node TEXT NOT NULL, version TEXT NOT NULL, life BIGINT NOT NULL,
+                    uptime_ms BIGINT NOT NULL, connections BIGINT NOT NULL, millimessages BIGINT NOT NULL,
+                    p50_us BIGINT NOT NULL, p99_us BIGINT NOT NULL, cpu_permille BIGINT NOT NULL,
+                    memory BIGINT NOT NULL, free_disk BIGINT NOT NULL, PRIMARY KEY(at, node))
                 """,
         ];
 
-    /// <summary>Adds a sample, and deletes the old ones of all nodes. What is not known is stored as -1.</summary>
+    /// <summary>
+    /// Adds a sample, and deletes the expired samples of all nodes. An unknown value is stored as -1.
+    /// </summary>
     public Task AddAsync(UsageSample sample) =>
         db.RunAllAsync([
             new(
                 $"""
                 INSERT INTO {_table}({Columns})
-                VALUES(@node, @version, @life, {store.Sql.NowMs}, @uptime, @connections, @messages, @p50, @p99, @cpu, @memory, @disk) ON CONFLICT DO NOTHING
+                VALUES(
+                    @node, @version, @life, {store.Sql.NowMs}, @uptime, @connections, @messages,
+                    @p50, @p99, @cpu, @memory, @disk)
+                ON CONFLICT DO NOTHING
                 """,
                 ("node", sample.Node),
                 ("version", sample.Version),
@@ -74,11 +87,14 @@ internal sealed class UsageTable(StoreAddress store, StoreSession db)
                 ("disk", sample.FreeDiskBytes ?? -1)
             ),
             new(
-                $"DELETE FROM {_table} WHERE {store.Sql.AmongUnlocked("at", $"SELECT at FROM {_table} WHERE at < {Oldest}")}"
+                $"""
+                DELETE FROM {_table}
+                WHERE {store.Sql.AmongUnlocked("at", $"SELECT at FROM {_table} WHERE at < {ExpiryTimeSql}")}
+                """
             ),
         ]);
 
-    /// <summary>The samples of the last so long, the oldest first.</summary>
+    /// <summary>Returns the samples up to the given age, oldest first.</summary>
     public Task<List<UsageSample>> ReadAsync(TimeSpan since) =>
         db.ReadAsync(
             Read,

@@ -5,47 +5,60 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>Looks at one thing, and remembers how it has been.</summary>
+/// <summary>
+/// Runs one configured health check (<see cref="CheckerOptions"/>), and tracks whether it counts as failed.
+/// </summary>
 internal sealed class Checker(string name, CheckerOptions options, Script script, StoreAddress store)
 {
-    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(10);
 
-    private Task<string?> _look = Task.FromResult<string?>(null);
-    private int _otherwise;
+    private Task<string?> _probe = Task.FromResult<string?>(null);
+
+    /// <summary>The number of consecutive results that contradict the current state.</summary>
+    private int _contraryResults;
 
     public string Name { get; } = name;
 
     public CheckerOptions Options { get; } = options;
 
-    /// <summary>Why it counts as failed; null while it does not.</summary>
+    /// <summary>The reason why the check counts as failed; null while it counts as passed.</summary>
     public string? Fault { get; private set; }
 
-    /// <summary>The name by which .NET finds a process. Windows shows it with <c>.exe</c>, which .NET leaves out.</summary>
+    /// <summary>
+    /// Returns the name by which .NET finds a process. Windows shows names with <c>.exe</c>, which .NET omits.
+    /// </summary>
     public static string ProcessName(string given, OSPlatform system) =>
         system == OSPlatform.Windows && given.EndsWith(".exe", StringComparison.OrdinalIgnoreCase)
             ? given[..^".exe".Length]
             : given;
 
-    /// <summary>Takes in a look; true where that changes <see cref="Fault"/>.</summary>
-    public bool Saw(string? fault, bool isFirst = false)
+    /// <summary>
+    /// Records the result of a check, and returns true if it changes <see cref="Fault"/>. That takes
+    /// <see cref="CheckerOptions.Times"/> consecutive results, except for the first check.
+    /// </summary>
+    public bool Saw(string? failure, bool isFirst = false)
     {
-        _otherwise = fault is null == Fault is null ? 0 : _otherwise + 1;
-        if (_otherwise < (isFirst ? 1 : Options.Times))
+        var confirmsState = (failure is null) == (Fault is null);
+        _contraryResults = confirmsState ? 0 : _contraryResults + 1;
+        if (_contraryResults < (isFirst ? 1 : Options.Times))
             return false;
-        (Fault, _otherwise) = (fault, 0);
+        Fault = failure;
+        _contraryResults = 0;
         return true;
     }
 
-    /// <summary>What is wrong now; null for nothing.</summary>
+    /// <summary>Runs the check once. Returns the reason for a failure, or null if it passes.</summary>
     public async Task<string?> LookAsync(CancellationToken stop)
     {
         if (Options.Run.Count > 0)
             return await script.RunAsync(Options.Run, stop: stop).ConfigureAwait(false);
-        if (_look.IsCompleted)
-            _look = Task.Run(ProbeAsync, CancellationToken.None); // A disk that hangs keeps its one thread.
+
+        // Reuse a probe that is still running, so that a hanging disk blocks only one thread.
+        if (_probe.IsCompleted)
+            _probe = Task.Run(ProbeAsync, CancellationToken.None);
         try
         {
-            return await _look.WaitAsync(AnswerWithin, stop).ConfigureAwait(false);
+            return await _probe.WaitAsync(s_probeTimeout, stop).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is not OperationCanceledException)
         {
@@ -57,8 +70,9 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
     {
         if (Options.Store)
         {
-            await using var line = new StoreLine(store);
-            await line.ReadAsync(db => db.CountAsync($"SELECT count(*) FROM {store.Table("ac_cluster")}"))
+            await using var connection = new StoreLine(store);
+            await connection
+                .ReadAsync(db => db.CountAsync($"SELECT count(*) FROM {store.Table("ac_cluster")}"))
                 .ConfigureAwait(false);
             return null;
         }
@@ -66,8 +80,8 @@ internal sealed class Checker(string name, CheckerOptions options, Script script
         {
             if (!Directory.Exists(Options.Disk))
                 return $"there is no folder {Options.Disk}";
-            var free = new DriveInfo(Path.GetFullPath(Options.Disk)).AvailableFreeSpace / 1_000_000;
-            return free >= Options.FreeMegabytes
+            var freeMegabytes = new DriveInfo(Path.GetFullPath(Options.Disk)).AvailableFreeSpace / 1_000_000;
+            return freeMegabytes >= Options.FreeMegabytes
                 ? null
                 : $"{Options.Disk} has less than {Options.FreeMegabytes} MB free";
         }

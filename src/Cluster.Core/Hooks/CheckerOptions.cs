@@ -2,13 +2,15 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>What a node does while a checker fails. Every action also reports the failure.</summary>
+/// <summary>The action that a node takes while a checker fails. Every action also reports the failure.</summary>
 public enum CheckerDeed
 {
     /// <summary>The node records an event, and the diagnostics show a warning.</summary>
     Tell,
 
-    /// <summary>The node is drained, unless it is the last one. The drain is cancelled when the checker passes.</summary>
+    /// <summary>
+    /// The node is drained, unless it is the last one. The drain is cancelled when the checker passes.
+    /// </summary>
     Drain,
 
     /// <summary>The node leaves gracefully, and its next incarnation joins when the checker passes.</summary>
@@ -21,7 +23,7 @@ public enum CheckerDeed
 /// </summary>
 public sealed class CheckerOptions
 {
-    /// <summary>Name of a process that must run on this machine.</summary>
+    /// <summary>The name of a process that must be running on this machine.</summary>
     public string Process { get; set; } = "";
 
     /// <summary>A folder whose disk must have <see cref="FreeMegabytes"/>.</summary>
@@ -50,14 +52,11 @@ public sealed class CheckerOptions
         var key = $"Cluster:Checkers:{name}";
         if (!PlainName.Is(name))
             yield return $"{key} has no plain name; {PlainName.Mend}.";
-        if (
-            new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet)
-            is var set
-                and not 1
-        )
-            yield return $"{key} has {set} of Process, Disk, Store and Run; give one.";
-        if (Script.Fault($"{key}:Run", Run) is { } fault)
-            yield return fault;
+        var targetCount = new[] { Process.Length > 0, Disk.Length > 0, Store, Run.Count > 0 }.Count(isSet => isSet);
+        if (targetCount != 1)
+            yield return $"{key} has {targetCount} of Process, Disk, Store and Run; give one.";
+        if (Script.Fault($"{key}:Run", Run) is { } error)
+            yield return error;
         if (Every < TimeSpan.FromMilliseconds(100) || Every > TimeSpan.FromDays(1))
             yield return $"{key}:Every is {Every}; give 00:00:00.1 to 1.00:00:00.";
         if (Times is < 1 or > 100)

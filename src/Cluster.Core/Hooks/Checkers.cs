@@ -3,73 +3,82 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>Runs the checkers of a node, and does what they say.</summary>
-internal sealed class Checkers(string node, IReadOnlyList<Checker> all, EventWriter chronicle)
+/// <summary>
+/// Runs a node's health checkers, and takes each one's configured action when it fails: report, drain or leave.
+/// </summary>
+internal sealed class Checkers(string node, IReadOnlyList<Checker> checkers, EventWriter events)
 {
-    private static readonly TimeSpan ActEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_drainUpdateInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>For the doctor.</summary>
-    public IEnumerable<string> Warnings => all.Where(c => c.Fault is not null).Select(c => Words(c, c.Fault));
+    /// <summary>A warning for each failing checker, for the node's diagnostics.</summary>
+    public IEnumerable<string> Warnings => checkers.Where(c => c.Fault is not null).Select(c => Describe(c, c.Fault));
 
-    private IEnumerable<Checker> Draining => all.Where(c => c.Options.Does == CheckerDeed.Drain);
+    private IEnumerable<Checker> DrainingCheckers => checkers.Where(c => c.Options.Does == CheckerDeed.Drain);
 
-    /// <summary>A node that would leave again does not join, and one that would drain begins so.</summary>
+    /// <summary>
+    /// Runs the checks before the node joins. It waits until each checker that would make the node leave passes. It
+    /// runs each draining checker once, so that the node can start out drained.
+    /// </summary>
     public async Task PassAsync(Action<string> waits, CancellationToken stop)
     {
-        foreach (var checker in all.Where(c => c.Options.Does == CheckerDeed.Leave))
+        foreach (var checker in checkers.Where(c => c.Options.Does == CheckerDeed.Leave))
         {
             var hasFailed = false;
-            for (; await checker.LookAsync(stop).ConfigureAwait(false) is { } fault; hasFailed = true)
+            for (; await checker.LookAsync(stop).ConfigureAwait(false) is { } failure; hasFailed = true)
             {
-                waits(Words(checker, fault));
+                waits(Describe(checker, failure));
                 await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false);
             }
             if (hasFailed)
-                Tell(checker);
+                Report(checker);
         }
-        foreach (var checker in Draining)
+        foreach (var checker in DrainingCheckers)
             if (checker.Saw(await checker.LookAsync(stop).ConfigureAwait(false), isFirst: true))
-                Tell(checker);
+                Report(checker);
     }
 
-    /// <summary>An operator's order is never taken back here. A checker's is, also where no other node is left.</summary>
+    /// <summary>
+    /// Requests or cancels this node's drain according to its checkers. A checker's drain is also cancelled if no other
+    /// node can host rooms. An operator's drain request is never changed.
+    /// </summary>
     public async Task DrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
-        var isWanted =
-            Draining.Any(c => c.Fault is not null) && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
-        var emptyBy = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
-        if (emptyBy == (isWanted ? null : Drains.ByChecker))
-            await drains.RequestAsync(node, isWanted ? Drains.ByChecker : null, stop).ConfigureAwait(false);
+        var shouldDrain =
+            DrainingCheckers.Any(c => c.Fault is not null) && membership.Snapshot.HasOtherRoomHost(membership.Self.Id);
+        var drainDeadline = membership.Snapshot.Find(membership.Self.Id)?.DrainBy;
+        var needsChange = shouldDrain ? drainDeadline is null : drainDeadline == Drains.ByChecker;
+        if (needsChange)
+            await drains.RequestAsync(node, shouldDrain ? Drains.ByChecker : null, stop).ConfigureAwait(false);
     }
 
     public Task RunAsync(MembershipAgent membership, Drains drains, Action<string> leave, CancellationToken stop) =>
         Task.WhenAll([
-            .. all.Select(checker => WatchAsync(checker, leave, stop)),
-            KeepDrainAsync(membership, drains, stop),
+            .. checkers.Select(checker => WatchAsync(checker, leave, stop)),
+            KeepDrainUpdatedAsync(membership, drains, stop),
         ]);
 
     private async Task WatchAsync(Checker checker, Action<string> leave, CancellationToken stop)
     {
         for (; ; await Task.Delay(checker.Options.Every, stop).ConfigureAwait(false))
         {
-            var fault = await checker.LookAsync(stop).ConfigureAwait(false);
-            if (stop.IsCancellationRequested || !checker.Saw(fault))
+            var failure = await checker.LookAsync(stop).ConfigureAwait(false);
+            if (stop.IsCancellationRequested || !checker.Saw(failure))
                 continue;
-            Tell(checker);
-            if (fault is not null && checker.Options.Does == CheckerDeed.Leave)
-                leave(Words(checker, fault));
+            Report(checker);
+            if (failure is not null && checker.Options.Does == CheckerDeed.Leave)
+                leave(Describe(checker, failure));
         }
     }
 
-    private async Task KeepDrainAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
+    private async Task KeepDrainUpdatedAsync(MembershipAgent membership, Drains drains, CancellationToken stop)
     {
-        for (; Draining.Any(); await Task.Delay(ActEvery, stop).ConfigureAwait(false))
+        for (; DrainingCheckers.Any(); await Task.Delay(s_drainUpdateInterval, stop).ConfigureAwait(false))
             await DrainAsync(membership, drains, stop).ConfigureAwait(false);
     }
 
-    private void Tell(Checker checker) =>
-        chronicle.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Words(checker, checker.Fault)));
+    private void Report(Checker checker) =>
+        events.Tell(ClusterEvent.New(ClusterEvent.Checker, node, Describe(checker, checker.Fault)));
 
-    private string Words(Checker checker, string? fault) =>
-        $"The checker {checker.Name} on {node} {(fault is null ? "passes again" : $"fails: {fault}")}";
+    private string Describe(Checker checker, string? failure) =>
+        $"The checker {checker.Name} on {node} {(failure is null ? "passes again" : $"fails: {failure}")}";
 }

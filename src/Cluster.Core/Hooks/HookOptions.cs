@@ -1,6 +1,9 @@
 namespace ActorCluster.Hooks;
 
-/// <summary>Programs that this node runs. Each is a list of the full path and the arguments; no shell is involved.</summary>
+/// <summary>
+/// The programs (hooks) that this node runs when it or the controller starts or stops. Each is a list of the full path
+/// and the arguments; no shell is involved.
+/// </summary>
 public sealed class HookOptions
 {
     /// <summary>Runs before each incarnation of the node joins. If it fails, the node does not start.</summary>
@@ -10,19 +13,21 @@ public sealed class HookOptions
     public IReadOnlyList<string> NodeStop { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs; after three attempts the
-    /// controller moves to other nodes.
+    /// Runs when the controller starts on this node. If it fails, <see cref="ControllerStop"/> runs; after three
+    /// attempts the controller moves to other nodes.
     /// </summary>
     public IReadOnlyList<string> ControllerStart { get; set; } = [];
 
     /// <summary>
-    /// Runs when the controller stops on this node. In a planned move, no other node starts it before this hook has ended.
+    /// Runs when the controller stops on this node. In a planned move, no other node starts it before this hook has
+    /// ended.
     /// </summary>
     public IReadOnlyList<string> ControllerStop { get; set; } = [];
 
     /// <summary>The time after which a hook is terminated and counts as failed; 1 s to 10 min.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>The extra time that stopping the controller may take because of its stop hook.</summary>
     internal TimeSpan ControllerStopsWithin => ControllerStop.Count > 0 ? Timeout : TimeSpan.Zero;
 
     internal IEnumerable<string> Faults() =>

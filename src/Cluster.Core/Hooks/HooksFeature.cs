@@ -9,7 +9,10 @@ using Akka.Actor;
 
 namespace ActorCluster.Hooks;
 
-/// <summary>The operator's scripts and checkers, and the node controller, whose work runs between two of these scripts.</summary>
+/// <summary>
+/// Runs the operator's hooks and health checkers. It also implements the node controller, which runs the job schedules
+/// between the controller's start and stop hooks.
+/// </summary>
 internal sealed class HooksFeature : NodeFeature, IController
 {
     private readonly NodeState _node;
@@ -52,7 +55,9 @@ internal sealed class HooksFeature : NodeFeature, IController
             _controllers.Add(ControllerRegistry.NodeController, null, _ => this, isUnfit: () => _hooks!.IsUnfit);
     }
 
-    /// <summary>The start hook may mount the database.</summary>
+    /// <summary>
+    /// Runs the start hook. It runs before the database is opened, because it may mount the database's volume.
+    /// </summary>
     public override Task BeforeDatabaseAsync(NodeContext context)
     {
         _hooks = new NodeHooks(
@@ -76,13 +81,17 @@ internal sealed class HooksFeature : NodeFeature, IController
             context.Log
         );
 
-    public override Task StoppedAsync() => _hooks is null || IsSecondStart() ? Task.CompletedTask : _hooks.StopAsync();
+    public override Task StoppedAsync() =>
+        _hooks is null || IsDuplicateStart() ? Task.CompletedTask : _hooks.StopAsync();
 
     Task IController.RunAsync(ControllerTerm term, CancellationToken stop) =>
         _hooks!.AroundAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
-    /// <summary>The start was rejected while a node of the same name runs on this host, whose services the stop hook would end.</summary>
-    private bool IsSecondStart() =>
+    /// <summary>
+    /// Returns true if the start was rejected because a node of the same name runs on this machine. The stop hook must
+    /// then not run, because it would stop that node's services.
+    /// </summary>
+    private bool IsDuplicateStart() =>
         _node.Membership is { Ended: { IsCompleted: true, Result.ExitCode: ExitCodes.Refused } } membership
         && membership.Snapshot.Incarnations.Any(other =>
             other.State != IncarnationState.Down

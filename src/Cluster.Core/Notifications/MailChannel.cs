@@ -8,7 +8,7 @@ using MimeKit;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Plain text alone, so nothing in a name is obeyed.</summary>
+/// <summary>Sends cluster events by SMTP. Mails are plain text, so markup in a name cannot take effect.</summary>
 internal sealed class MailChannel(MailOptions options) : IChannel
 {
     public string Name => nameof(NotifyOptions.Mail);
@@ -19,11 +19,11 @@ internal sealed class MailChannel(MailOptions options) : IChannel
 
     public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
+        var more = events.Count > 1 ? $" (and {events.Count - 1} more)" : "";
         using var mail = new MimeMessage
         {
             MessageId = $"{id}@actorcluster",
-            Subject =
-                $"[ActorCluster] {OneLine.Of(events[0].Text, 100)}{(events.Count > 1 ? $" (and {events.Count - 1} more)" : "")}",
+            Subject = $"[ActorCluster] {OneLine.Of(events[0].Text, 100)}{more}",
             Body = new TextPart("plain")
             {
                 Text = string.Concat(events.Select(e => $"{e.At:u}  {e.Kind}  {OneLine.Of(e.Text)}\n")),
@@ -34,56 +34,77 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         mail.From.Add(options.From.Length > 0 ? MailboxAddress.Parse(options.From) : mail.To[0]);
 
         var server = options.ServerUrl!;
-        var safety =
-            server.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
-            : options.RootCertificate.Length > 0 ? SecureSocketOptions.StartTls
-            : server.IsLoopback ? SecureSocketOptions.None
-            : options.User.Length > 0 ? SecureSocketOptions.StartTls
-            : SecureSocketOptions.StartTlsWhenAvailable;
-        using var client = new Client();
+        var security = ChooseSecurity(server);
+        using var client = new LenientSmtpClient();
         if (options.RootCertificate.Length > 0)
         {
-            client.CheckCertificateRevocation = false; // A private authority seldom publishes a list that can be reached.
-            client.ServerCertificateValidationCallback = (_, certificate, sent, errors) =>
-                IsTrusted(certificate, sent, errors);
+            // A private certificate authority seldom publishes a reachable revocation list.
+            client.CheckCertificateRevocation = false;
+            client.ServerCertificateValidationCallback = (_, certificate, presentedChain, errors) =>
+                IsTrusted(certificate, presentedChain, errors);
         }
 
-        await client.ConnectAsync(server.IdnHost, Math.Max(0, server.Port), safety, cancel).ConfigureAwait(false);
+        await client.ConnectAsync(server.IdnHost, Math.Max(0, server.Port), security, cancel).ConfigureAwait(false);
         if (options.User.Length > 0)
             await client.AuthenticateAsync(options.User, options.Password, cancel).ConfigureAwait(false);
         await client.SendAsync(mail, cancel).ConfigureAwait(false);
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(false);
-        return client.Refusal;
+        return client.Rejection;
     }
 
-    /// <summary>The name must match, and the chain must end at one of the configured certificates.</summary>
-    private bool IsTrusted(X509Certificate? certificate, X509Chain? sent, SslPolicyErrors errors)
+    private SecureSocketOptions ChooseSecurity(Uri server)
     {
-        if (certificate is not X509Certificate2 shown || (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0)
+        if (server.Scheme == "smtps")
+            return SecureSocketOptions.SslOnConnect;
+        if (options.RootCertificate.Length > 0)
+            return SecureSocketOptions.StartTls;
+        if (server.IsLoopback)
+            return SecureSocketOptions.None;
+
+        // A password must not be sent to another machine without TLS.
+        return options.User.Length > 0 ? SecureSocketOptions.StartTls : SecureSocketOptions.StartTlsWhenAvailable;
+    }
+
+    /// <summary>
+    /// Returns true if the certificate matches the server's name, and its chain ends at one of the configured root
+    /// certificates.
+    /// </summary>
+    private bool IsTrusted(X509Certificate? certificate, X509Chain? presentedChain, SslPolicyErrors errors)
+    {
+        if (
+            certificate is not X509Certificate2 serverCertificate
+            || (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) != 0
+        )
             return false;
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
         chain.ChainPolicy.CustomTrustStore.AddRange(options.ReadRoots());
-        if (sent is not null)
-            chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
-        return chain.Build(shown);
+        if (presentedChain is not null)
+            chain.ChainPolicy.ExtraStore.AddRange(presentedChain.ChainPolicy.ExtraStore);
+        return chain.Build(serverCertificate);
     }
 
-    private sealed class Client : SmtpClient
+    private sealed class LenientSmtpClient : SmtpClient
     {
-        /// <summary>Names no address: the doctor's warnings are open to everybody.</summary>
-        public string? Refusal { get; private set; }
+        /// <summary>
+        /// Describes the first rejected recipient, if any. It gives a position instead of the address, because
+        /// diagnostic warnings are public.
+        /// </summary>
+        public string? Rejection { get; private set; }
 
-        /// <summary>One full mailbox must not keep the mail from all others.</summary>
+        /// <summary>
+        /// Records the rejection instead of throwing, so that one full mailbox does not block the mail for all others.
+        /// </summary>
         protected override void OnRecipientNotAccepted(
             MimeMessage message,
             MailboxAddress mailbox,
             SmtpResponse response
         ) =>
-            Refusal ??=
-                $"the server refuses receiver {message.To.IndexOf(mailbox) + 1} with {(int)response.StatusCode} {response.StatusCode}";
+            Rejection ??=
+                $"the server refuses receiver {message.To.IndexOf(mailbox) + 1} "
+                + $"with {(int)response.StatusCode} {response.StatusCode}";
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new IOException(Refusal);
+        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new IOException(Rejection);
     }
 }

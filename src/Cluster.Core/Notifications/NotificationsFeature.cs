@@ -4,7 +4,7 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Mails and webhooks, if any are configured.</summary>
+/// <summary>Starts the <see cref="Notifier"/> if notifications by mail or webhook are configured.</summary>
 internal sealed class NotificationsFeature(NodeState node, ControllerRegistry controllers, NotifyOptions options)
     : NodeFeature
 {
@@ -24,12 +24,12 @@ internal sealed class NotificationsFeature(NodeState node, ControllerRegistry co
     {
         if (_notifier is not null)
             context.WhileServing.Start(
-                stop => _notifier.WatchStoreAsync(membership, IsFirst, node.Events, stop),
+                stop => _notifier.WatchStoreAsync(membership, IsOldestReachableHost, node.Events, stop),
                 context.Log
             );
 
         // No controller runs without the database, so the oldest reachable host reports that outage.
-        bool IsFirst() =>
+        bool IsOldestReachableHost() =>
             membership
                 .Snapshot.Members.FirstOrDefault(row =>
                     controllers.RowOf(Notifier.Name)?.Hosts.Contains(row.Id) == true && membership.IsReachable(row)

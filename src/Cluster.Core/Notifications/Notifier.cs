@@ -11,16 +11,20 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Tells operators of events. The store knows what was told, so a message is repeated only where its sender died before it could say so.</summary>
-internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner tasks, TimeProvider time) : IController
+/// <summary>
+/// The controller that sends cluster events to operators. The database records which events were sent, so a message is
+/// duplicated only if its sender fails between sending and recording it.
+/// </summary>
+internal sealed class Notifier(NotifyOptions options, StoreLine connection, TaskRunner tasks, TimeProvider time)
+    : IController
 {
     public const string Name = "notifications";
 
-    private const int MessageMax = 200;
+    private const int EventsPerMessageMax = 200;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan SentWithin = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan WorthTellingFor = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_sendTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_eventAgeMax = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<string, string> _failures = new();
     private readonly ConcurrentDictionary<IChannel, ReceiverPause> _pauses = new();
@@ -30,31 +34,35 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
         .. options.Webhook.Url.Length > 0 ? [new WebhookChannel(options.Webhook, time)] : Array.Empty<IChannel>(),
     ];
 
-    /// <summary>For the doctor.</summary>
+    /// <summary>A warning for each failing channel, for the node's diagnostics.</summary>
     public IEnumerable<string> Warnings => _failures.Select(f => $"Cluster:Notify:{f.Key} fails: {f.Value}");
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
-        using var over = stop.Register(_failures.Clear);
-        await Task.WhenAll(_channels.Select(channel => tasks.RunAsync(TaskOf(channel), stop))).ConfigureAwait(false);
+        using var clearOnStop = stop.Register(_failures.Clear);
+        await Task.WhenAll(_channels.Select(channel => tasks.RunAsync(CreateSendTask(channel), stop)))
+            .ConfigureAwait(false);
     }
 
-    /// <summary>Runs on every node: without the store there is no controller, and no place for the event.</summary>
-    /// <param name="membership">Of this node.</param>
-    /// <param name="isFirst">No node that could tell, and that this one hears, is older.</param>
-    /// <param name="chronicle">Told when the store is back.</param>
-    /// <param name="stop">Ends it.</param>
+    /// <summary>
+    /// Watches the database, and notifies operators directly of an outage. It runs on every node, because without the
+    /// database there is no controller and no event table.
+    /// </summary>
+    /// <param name="membership">This node's membership agent.</param>
+    /// <param name="isFirst">Returns true if this is the oldest reachable node that can send notifications.</param>
+    /// <param name="eventWriter">Records an event when the database is available again.</param>
+    /// <param name="stop">Stops the watch.</param>
     public async Task WatchStoreAsync(
         MembershipAgent membership,
         Func<bool> isFirst,
-        EventWriter chronicle,
+        EventWriter eventWriter,
         CancellationToken stop
     )
     {
         var node = membership.Self.Name;
-        for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery, stop).ConfigureAwait(false))
+        for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(s_pollInterval, stop).ConfigureAwait(false))
         {
-            if (Trouble() is not { } trouble)
+            if (DescribeDatabaseProblem() is not { } problem)
             {
                 since = Stopwatch.GetTimestamp();
                 continue;
@@ -64,105 +72,117 @@ internal sealed class Notifier(NotifyOptions options, StoreLine line, TaskRunner
                 since = Math.Min(since, membership.ReadAt);
             if (Stopwatch.GetElapsedTime(since) < options.Gather || (membership.StoreFault is not null && !isFirst()))
                 continue;
-            var away = ClusterEvent.New(ClusterEvent.Store, node, trouble) with { At = time.GetUtcNow() };
-            using var back = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            var telling = Task.WhenAll(
+            var outage = ClusterEvent.New(ClusterEvent.Store, node, problem) with { At = time.GetUtcNow() };
+            using var recovered = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var sending = Task.WhenAll(
                 _channels
                     .Where(c => KindsOf(c).Contains(ClusterEvent.Store))
-                    .Select(c => InsistAsync(c, [away], back.Token))
+                    .Select(c => SendWithRetriesAsync(c, [outage], recovered.Token))
             );
-            while (Trouble() is not null)
-                await Task.Delay(LookEvery, stop).ConfigureAwait(false);
-            await back.CancelAsync().ConfigureAwait(false);
-            await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            while (DescribeDatabaseProblem() is not null)
+                await Task.Delay(s_pollInterval, stop).ConfigureAwait(false);
+            await recovered.CancelAsync().ConfigureAwait(false);
+            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _failures.Clear();
-            chronicle.Tell(
+            eventWriter.Tell(
                 ClusterEvent.New(
                     ClusterEvent.Store,
                     node,
-                    $"The database is available to {node} again, after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"
+                    $"The database is available to {node} again, "
+                        + $"after {Stopwatch.GetElapsedTime(since).TotalSeconds:0} s"
                 )
             );
             await Task.Delay(options.Pause, stop).ConfigureAwait(false);
             since = Stopwatch.GetTimestamp();
         }
 
-        // Failed writes and damage are seen only by the nodes that meet them, so each of those tells.
-        string? Trouble() =>
-            membership.StoreFault is { } fault
-                ? $"The database is unavailable to {node}: {OneLine.Of(fault)}"
-                : line
+        // Failed writes and corruption are visible only to the nodes that encounter them, so each such node reports
+        // them.
+        string? DescribeDatabaseProblem() =>
+            membership.StoreFault is { } error
+                ? $"The database is unavailable to {node}: {OneLine.Of(error)}"
+                : connection
                     .Store.Health.Findings()
                     .Select(finding => $"{node}: {OneLine.Of(finding.Text)}")
                     .FirstOrDefault();
     }
 
-    private BackgroundTask TaskOf(IChannel channel)
+    private BackgroundTask CreateSendTask(IChannel channel)
     {
-        List<ClusterEvent> sent = []; // They stay until the database has noted them, so that a failure there sends nothing twice.
-        return new($"notify-{channel.Name.ToLowerInvariant()}", "Notifications are not sent", LookEvery, TellAsync)
+        // The events stay here until the database has recorded them as sent, so that a database failure does not send
+        // them twice.
+        List<ClusterEvent> sent = [];
+        return new(
+            $"notify-{channel.Name.ToLowerInvariant()}",
+            "Notifications are not sent",
+            s_pollInterval,
+            SendPendingAsync
+        )
         {
             FirstAfter = TimeSpan.Zero,
-            StepMax = TimeSpan.MaxValue, // A step lasts while the receiver is down, and that has a warning of its own.
+            // A step lasts as long as the receiver is down, which has its own warning.
+            StepMax = TimeSpan.MaxValue,
         };
 
-        async Task<NextStep> TellAsync(CancellationToken stop)
+        async Task<NextStep> SendPendingAsync(CancellationToken stop)
         {
             if (sent.Count == 0)
             {
-                if ((await UntoldAsync(channel, 1).ConfigureAwait(false)).Count == 0)
+                if ((await ReadUndeliveredAsync(channel, 1).ConfigureAwait(false)).Count == 0)
                     return NextStep.AfterPeriod;
                 await Task.Delay(options.Gather, stop).ConfigureAwait(false);
-                sent = await UntoldAsync(channel, MessageMax).ConfigureAwait(false);
+                sent = await ReadUndeliveredAsync(channel, EventsPerMessageMax).ConfigureAwait(false);
                 if (sent.Count > 0)
-                    await InsistAsync(channel, sent, stop).ConfigureAwait(false);
+                    await SendWithRetriesAsync(channel, sent, stop).ConfigureAwait(false);
             }
 
-            await line.WriteAsync(db => new EventTable(line.Store, db).ToldAsync(channel.Bit, sent))
+            await connection
+                .WriteAsync(db => new EventTable(connection.Store, db).ToldAsync(channel.Bit, sent))
                 .ConfigureAwait(false);
             sent = [];
-            return NextStep.After(options.Pause + LookEvery);
+            return NextStep.After(options.Pause + s_pollInterval);
         }
     }
 
-    private async Task InsistAsync(IChannel channel, List<ClusterEvent> events, CancellationToken stop)
+    /// <summary>Sends the events, and retries until that succeeds or they are too old to be worth sending.</summary>
+    private async Task SendWithRetriesAsync(IChannel channel, List<ClusterEvent> events, CancellationToken stop)
     {
         var id = Convert.ToHexStringLower(
             SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', events.Select(e => e.Id)))),
             0,
             16
         );
-        var receiver = _pauses.GetOrAdd(channel, _ => new ReceiverPause());
+        var receiverPause = _pauses.GetOrAdd(channel, _ => new ReceiverPause());
         for (
             ;
-            time.GetUtcNow() - events[^1].At < WorthTellingFor;
+            time.GetUtcNow() - events[^1].At < s_eventAgeMax;
             await Task.Delay(options.Pause, stop).ConfigureAwait(false)
         )
         {
-            await receiver.WaitAsync(stop).ConfigureAwait(false);
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            limit.CancelAfter(SentWithin);
+            await receiverPause.WaitAsync(stop).ConfigureAwait(false);
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            timeout.CancelAfter(s_sendTimeout);
             try
             {
-                if (await channel.SendAsync(id, events, limit.Token).ConfigureAwait(false) is { } partly)
-                    _failures[channel.Name] = OneLine.Of(partly);
+                if (await channel.SendAsync(id, events, timeout.Token).ConfigureAwait(false) is { } partialFailure)
+                    _failures[channel.Name] = OneLine.Of(partialFailure);
                 else
                     _failures.TryRemove(channel.Name, out _);
                 return;
             }
             catch (Exception cause) when (!stop.IsCancellationRequested)
             {
-                receiver.Note(cause);
-                _failures[channel.Name] = limit.IsCancellationRequested
-                    ? $"no answer within {SentWithin}"
+                receiverPause.Note(cause);
+                _failures[channel.Name] = timeout.IsCancellationRequested
+                    ? $"no answer within {s_sendTimeout}"
                     : OneLine.Of(cause.Message, 200);
             }
         }
     }
 
-    private Task<List<ClusterEvent>> UntoldAsync(IChannel channel, int most) =>
-        line.ReadAsync(db =>
-            new EventTable(line.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), WorthTellingFor, most)
+    private Task<List<ClusterEvent>> ReadUndeliveredAsync(IChannel channel, int maxCount) =>
+        connection.ReadAsync(db =>
+            new EventTable(connection.Store, db).UntoldAsync(channel.Bit, KindsOf(channel), s_eventAgeMax, maxCount)
         );
 
     private static IEnumerable<string> KindsOf(IChannel channel) => CommaList.Split(channel.Events.ToLowerInvariant());

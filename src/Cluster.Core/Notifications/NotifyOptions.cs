@@ -6,7 +6,9 @@ using ActorCluster.Events;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Where notifications of cluster events go. Configure this on every node; one node at a time sends them.</summary>
+/// <summary>
+/// Where notifications of cluster events go. Configure this on every node; one node at a time sends them.
+/// </summary>
 public sealed class NotifyOptions
 {
     /// <summary>The settings for notifications by mail.</summary>
@@ -16,8 +18,8 @@ public sealed class NotifyOptions
     public WebhookOptions Webhook { get; set; } = new();
 
     /// <summary>
-    /// How long the first event waits to be batched with others, and how long the database may be unavailable before that is
-    /// reported; up to 1 hour.
+    /// How long the first event waits to be batched with others, and how long the database may be unavailable before
+    /// that is reported; up to 1 hour.
     /// </summary>
     public TimeSpan Gather { get; set; } = TimeSpan.FromSeconds(10);
 
@@ -27,9 +29,12 @@ public sealed class NotifyOptions
     internal bool IsOn => Mail.To.Length + Webhook.Url.Length > 0;
 
     internal IEnumerable<string> Faults() =>
-        Mail.Faults().Concat(Webhook.Faults()).Concat(Own()).Select(fault => $"Cluster:Notify:{fault}");
+        Mail.Faults()
+            .Concat(Webhook.Faults())
+            .Concat(ValidateCommonSettings())
+            .Select(error => $"Cluster:Notify:{error}");
 
-    private IEnumerable<string> Own()
+    private IEnumerable<string> ValidateCommonSettings()
     {
         if (Gather < TimeSpan.Zero || Gather > TimeSpan.FromHours(1))
             yield return $"Gather is {Gather}; give 00:00:00 to 01:00:00.";
@@ -41,17 +46,20 @@ public sealed class NotifyOptions
     }
 }
 
-/// <summary>Notifications as plain mails.</summary>
+/// <summary>The settings for notifications as plain-text mails.</summary>
 public sealed class MailOptions
 {
-    /// <summary>Addresses, separated by commas; empty, the default: no mails.</summary>
+    /// <summary>
+    /// The recipients' addresses, separated by commas. If it is empty, the default, no mails are sent.
+    /// </summary>
     public string To { get; set; } = "";
 
-    /// <summary>The sender's address; empty: the first of <see cref="To"/>.</summary>
+    /// <summary>The sender's address. If it is empty, the first address of <see cref="To"/> is used.</summary>
     public string From { get; set; } = "";
 
     /// <summary>
-    /// <c>smtp://host:port</c>, with STARTTLS where another machine offers it or gets a password; or <c>smtps://host:port</c>.
+    /// The mail server, as <c>smtp://host:port</c> or <c>smtps://host:port</c>. With <c>smtp</c> and a server on
+    /// another machine, STARTTLS is used if it is offered, and required if <see cref="User"/> is set.
     /// </summary>
     public string Server { get; set; } = "smtp://localhost";
 
@@ -62,8 +70,8 @@ public sealed class MailOptions
     public string Password { get; set; } = "";
 
     /// <summary>
-    /// Path of the certificate (PEM or DER) of the authority that signed the server's, for a relay with a private one. TLS is
-    /// then required. Empty, the default: the machine's authorities are trusted.
+    /// The path of the certificate (PEM or DER) of a private authority that signed the SMTP relay's certificate. If it
+    /// is set, TLS is required. If it is empty, the default, the machine's certificate authorities are trusted.
     /// </summary>
     public string RootCertificate { get; set; } = "";
 
@@ -91,12 +99,15 @@ public sealed class MailOptions
         if (From.Length > 0 && !IsAddress(From))
             yield return $"Mail:From is '{OneLine.Of(From)}'; give one address.";
         if (ServerUrl is not { Scheme: "smtp" or "smtps", UserInfo: "", Host.Length: > 0 })
-            yield return "Mail:Server names no server; give smtp://host:port or smtps://host:port, and User and Password beside it.";
+            yield return "Mail:Server names no server; "
+                + "give smtp://host:port or smtps://host:port, and User and Password beside it.";
         if (RootCertificate.Length > 0 && ReadRoots().Count == 0)
             yield return $"Mail:RootCertificate is '{RootCertificate}'; give a readable file with a certificate.";
     }
 
-    /// <summary>Empty where the file cannot be read.</summary>
+    /// <summary>
+    /// Reads the configured root certificates. Returns an empty collection if the file cannot be read.
+    /// </summary>
     internal X509Certificate2Collection ReadRoots()
     {
         var roots = new X509Certificate2Collection();
@@ -115,13 +126,15 @@ public sealed class MailOptions
         !text.Any(char.IsControl) && MailAddress.TryCreate(text, out _) && MimeKit.MailboxAddress.TryParse(text, out _);
 }
 
-/// <summary>Notifications as signed JSON.</summary>
+/// <summary>The settings for notifications as signed JSON, sent by HTTP POST.</summary>
 public sealed class WebhookOptions
 {
     /// <summary>The URL to post to. If it is empty, the default, nothing is posted.</summary>
     public string Url { get; set; } = "";
 
-    /// <summary>Key of the signature, 16 characters or more. The receiver has it too, so it must not be the cluster's.</summary>
+    /// <summary>
+    /// The signing key, 16 characters or more. The receiver also knows it, so it must differ from the cluster's secret.
+    /// </summary>
     public string Secret { get; set; } = "";
 
     /// <inheritdoc cref="MailOptions.Events" />
@@ -132,8 +145,10 @@ public sealed class WebhookOptions
         if (Url.Length == 0)
             yield break;
         if (!StandardWebhook.IsUrl(Url))
-            yield return "Webhook:Url cannot be used; give an http or https URL that is not link-local, without name and password.";
+            yield return "Webhook:Url cannot be used; "
+                + "give an http or https URL that is not link-local, without name and password.";
         if (Secret.Length < 16)
-            yield return "Webhook:Secret is shorter than 16 characters; give a long random text, for example the output of: openssl rand -hex 32";
+            yield return "Webhook:Secret is shorter than 16 characters; "
+                + "give a long random text, for example the output of: openssl rand -hex 32";
     }
 }

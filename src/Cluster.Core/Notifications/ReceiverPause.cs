@@ -2,14 +2,16 @@ using System.Diagnostics;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Keeps all requests from a receiver for as long as it has asked. Thread-safe.</summary>
+/// <summary>
+/// Delays all requests to a webhook receiver for as long as its <c>Retry-After</c> header has asked. Thread-safe.
+/// </summary>
 internal sealed class ReceiverPause
 {
     private readonly Lock _gate = new();
     private readonly long _origin = Stopwatch.GetTimestamp();
     private TimeSpan _until;
 
-    /// <summary>Zero or less if requests may be sent.</summary>
+    /// <summary>The remaining pause; zero or less if requests may be sent.</summary>
     public TimeSpan Left
     {
         get
@@ -19,7 +21,7 @@ internal sealed class ReceiverPause
         }
     }
 
-    /// <summary>Extends the pause if a failure asks for that.</summary>
+    /// <summary>Extends the pause if the failure is a response with a <c>Retry-After</c> header.</summary>
     public void Note(Exception failure)
     {
         if (failure is not WebhookRejectedException rejected)
@@ -31,8 +33,8 @@ internal sealed class ReceiverPause
 
     public async Task WaitAsync(CancellationToken cancel)
     {
-        // A delay is cut to whole milliseconds, and the rest must not be waited for by spinning.
-        while (Left is { Ticks: > 0 } left)
-            await Task.Delay(left + TimeSpan.FromMilliseconds(1), cancel).ConfigureAwait(false);
+        // Task.Delay truncates to whole milliseconds. Add one, so that this loop does not spin for the remainder.
+        while (Left is { Ticks: > 0 } remaining)
+            await Task.Delay(remaining + TimeSpan.FromMilliseconds(1), cancel).ConfigureAwait(false);
     }
 }

@@ -5,7 +5,9 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Notifications;
 
-/// <summary>Posts JSON that is signed as Standard Webhooks specifies, so that receivers can use its libraries.</summary>
+/// <summary>
+/// Posts JSON that is signed according to the Standard Webhooks specification, so that receivers can use its libraries.
+/// </summary>
 internal static class StandardWebhook
 {
     internal static HttpClient Http { get; } = Outbound.Client(connectWithin: TimeSpan.FromSeconds(10));
@@ -13,8 +15,9 @@ internal static class StandardWebhook
     public static bool IsUrl(string url) =>
         url.StartsWith("http", StringComparison.OrdinalIgnoreCase) && WitnessAddress.Fault(url) is null;
 
+    /// <summary>Posts the body once, signed with each of the secrets.</summary>
     /// <exception cref="HttpRequestException">The receiver cannot be reached.</exception>
-    /// <exception cref="WebhookRejectedException">Its status is not 2xx.</exception>
+    /// <exception cref="WebhookRejectedException">The response's status is not 2xx.</exception>
     public static async Task PostAsync(
         string url,
         IReadOnlyList<string> secrets,
@@ -35,12 +38,12 @@ internal static class StandardWebhook
                 { "webhook-signature", WebhookSignature.Of(secrets, id, time, body) },
             },
         };
-        using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel)
+        using var response = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel)
             .ConfigureAwait(false);
-        if (answer.IsSuccessStatusCode)
+        if (response.IsSuccessStatusCode)
             return;
-        var wait = RetryAfter.Of(answer.Headers, now);
-        var hint = answer.StatusCode switch
+        var wait = RetryAfter.Of(response.Headers, now);
+        var hint = response.StatusCode switch
         {
             >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>
                 " Redirects are not followed; configure the final URL.",
@@ -52,13 +55,13 @@ internal static class StandardWebhook
             wait > TimeSpan.Zero
                 ? $" The next attempt waits {(int)Math.Ceiling(wait.TotalSeconds)} s for its Retry-After."
                 : "";
-        throw new WebhookRejectedException($"The receiver answers with {(int)answer.StatusCode}.{hint}{pause}", wait);
+        throw new WebhookRejectedException($"The receiver answers with {(int)response.StatusCode}.{hint}{pause}", wait);
     }
 }
 
-/// <summary>A receiver's answer that is not 2xx.</summary>
+/// <summary>Thrown when a webhook receiver responds with a status other than 2xx.</summary>
 internal sealed class WebhookRejectedException(string message, TimeSpan wait) : HttpRequestException(message)
 {
-    /// <summary>How long the receiver wants no request; zero if it does not say.</summary>
+    /// <summary>The delay that the response's <c>Retry-After</c> header asks for; zero if it has none.</summary>
     public TimeSpan Wait => wait;
 }

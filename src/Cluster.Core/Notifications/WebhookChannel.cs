@@ -14,7 +14,7 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
 
     public async Task<string?> SendAsync(string id, IReadOnlyList<ClusterEvent> events, CancellationToken cancel)
     {
-        var told = events.Select(e => new JsonObject
+        var entries = events.Select(e => new JsonObject
         {
             ["id"] = e.Id,
             ["at"] = e.At,
@@ -22,7 +22,7 @@ internal sealed class WebhookChannel(WebhookOptions options, TimeProvider time) 
             ["node"] = e.Node,
             ["text"] = e.Text,
         });
-        var body = new JsonObject { ["events"] = new JsonArray([.. told]) }.ToJsonString();
+        var body = new JsonObject { ["events"] = new JsonArray([.. entries]) }.ToJsonString();
         await StandardWebhook
             .PostAsync(options.Url, [options.Secret], id, body, time.GetUtcNow(), cancel)
             .ConfigureAwait(false);

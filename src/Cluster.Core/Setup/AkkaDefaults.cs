@@ -9,7 +9,10 @@ using Akka.Hosting.Logging;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>What we set for the whole actor system, as fallbacks: a value of the program's own wins.</summary>
+/// <summary>
+/// Builds the HOCON settings that ActorCluster needs for the whole actor system. They are fallbacks, so the
+/// application's own values take precedence.
+/// </summary>
 internal static class AkkaDefaults
 {
     public static Config For(ClusterOptions options)
@@ -18,14 +21,13 @@ internal static class AkkaDefaults
         var isMapped = NodeLink.TryParse(options.Node.Bind, out var bound);
         if (!isMapped)
             bound = link;
-        var roles = string.Join(
-            ", ",
-            CommaList
-                .Split(options.Node.Roles)
-                .Select(r =>
-                    $"\"{r.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\""
-                )
-        );
+        var roles = string.Join(", ", CommaList.Split(options.Node.Roles).Select(Quote));
+        var publicAddress = isMapped ? $"public-hostname = \"{link.Host}\", public-port = {link.Port}" : "";
+        var heartbeatMs = (long)options.Downing.Heartbeat.TotalMilliseconds;
+        var heartbeatPauseMs = (long)options.Downing.HeartbeatPause.TotalMilliseconds;
+        var tickMs = Math.Clamp(heartbeatMs / 50, 10, 50);
+        var connectionTimeoutMs = 15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds;
+        var unbindTimeoutMs = 5_000 + (long)options.Hooks.ControllerStopsWithin.TotalMilliseconds;
         return ConfigurationFactory
             .ParseString(
                 string.Create(
@@ -35,29 +37,27 @@ internal static class AkkaDefaults
                     akka {
                       actor.provider = cluster
                       loggers = ["{{typeof(LoggerFactoryLogger).AssemblyQualifiedName}}"]
-                      # Whoever slows the heartbeats is short of CPU, of which a node that idles spends a fifth on waking for this. By default it is Akka's own.
-                      scheduler.tick-duration = {{Math.Clamp(
-                        (long)options.Downing.Heartbeat.TotalMilliseconds / 50,
-                        10,
-                        50
-                    )}}ms
+                      # Slower heartbeats suggest that CPU is scarce, and an idle node spends a fifth of its CPU time on
+                      # scheduler ticks. With the default heartbeat, this is Akka's default.
+                      scheduler.tick-duration = {{tickMs}}ms
                       remote {
-                        # A node that comes back on its old address is let in at once.
+                        # A node that restarts on its old address can reconnect almost immediately.
                         retry-gate-closed-for = 500ms
                         transport-failure-detector {
-                          heartbeat-interval = {{(long)options.Downing.Heartbeat.TotalMilliseconds}}ms
-                          # After an outage of the network the kernel may try an old connection again only after half a minute; a new one is there at once.
-                          acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds
-                        + 2_000}}ms
+                          heartbeat-interval = {{heartbeatMs}}ms
+                          # After a network outage, the kernel may take half a minute to retransmit on an old
+                          # connection, while a new connection works immediately.
+                          acceptable-heartbeat-pause = {{heartbeatPauseMs + 2_000}}ms
                         }
-                        # Under this name Akka.Remote.Hosting sets addresses.
+                        # Akka.Remote.Hosting sets the addresses under this name, so our transport uses it too.
                         dot-netty.tcp {
                           transport-class = "{{typeof(LinkTransport).AssemblyQualifiedName}}"
                           hostname = "{{bound.Host}}"
                           port = {{bound.Port}}
-                          {{(isMapped ? $"public-hostname = \"{link.Host}\", public-port = {link.Port}" : "")}}
-                          # A member is dialled again and again for so long, and messages to it wait. The resolver has decided long before, unless the store is away.
-                          connection-timeout = {{15_000 + 5 * (long)options.Downing.StableAfter.TotalMilliseconds}}ms
+                          {{publicAddress}}
+                          # A member is dialled repeatedly for this long, while messages to it are buffered. The split
+                          # brain resolver decides much earlier, unless the database is unavailable.
+                          connection-timeout = {{connectionTimeoutMs}}ms
                           # The coordinator of 256 shards of several types sends its whole state in one message.
                           maximum-frame-size = 4MiB
                         }
@@ -65,33 +65,44 @@ internal static class AkkaDefaults
                       cluster {
                         roles = [{{roles}}]
                         downing-provider-class = "{{typeof(DowningProvider).AssemblyQualifiedName}}"
-                        # Who is let in, and when to ask another one, is decided by the store's rows.
+                        # The membership table decides which nodes may join, and when to try another member.
                         retry-unsuccessful-join-after = off
                         min-nr-of-members = 1
-                        # The scheduler waits for its first tick after an interval, so these are 200 and 100 ms with ticks of 10, 50 or 100 ms.
+                        # The scheduler rounds an interval up to its next tick, so these are 200 and 100 ms with ticks
+                        # of 10, 50 or 100 ms.
                         gossip-interval = 190ms
                         leader-actions-interval = 90ms
                         unreachable-nodes-reaper-interval = 190ms
                         failure-detector {
-                          heartbeat-interval = {{(long)options.Downing.Heartbeat.TotalMilliseconds}}ms
-                          # By the clock alone: the default one is the slower the less even heartbeats were, and a node that finds one of two lost before the other takes itself for the larger side.
+                          heartbeat-interval = {{heartbeatMs}}ms
+                          # Use a fixed deadline. The default detector is slower for a member whose heartbeats were
+                          # irregular, and a node that detects only one of two lost members believes that it is on the
+                          # larger side.
                           implementation-class = "Akka.Remote.DeadlineFailureDetector, Akka.Remote"
-                          acceptable-heartbeat-pause = {{(long)options.Downing.HeartbeatPause.TotalMilliseconds}}ms
-                          # Each node judges by what it hears itself, so it must listen to all.
+                          acceptable-heartbeat-pause = {{heartbeatPauseMs}}ms
+                          # Each node decides from its own observations, so it must monitor all others.
                           monitored-by-nr-of-members = 100
                         }
                       }
                       coordinated-shutdown {
-                        # The host ends the process, or begins anew.
+                        # The host, not Akka, ends the process or restarts the node.
                         exit-clr = off
                         run-by-clr-shutdown-hook = off
-                        phases.before-service-unbind.timeout = {{5_000
-                        + (long)options.Hooks.ControllerStopsWithin.TotalMilliseconds}}ms
+                        phases.before-service-unbind.timeout = {{unbindTimeoutMs}}ms
                       }
                     }
                     """
                 )
             )
             .WithFallback(ShardRegions.Config);
+    }
+
+    /// <summary>Formats a value as a quoted HOCON string.</summary>
+    private static string Quote(string value)
+    {
+        var escaped = value
+            .Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("\"", "\\\"", StringComparison.Ordinal);
+        return $"\"{escaped}\"";
     }
 }

@@ -9,42 +9,52 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Makes a node work whatever stands before or after it in <c>AddAkka</c>.</summary>
+/// <summary>
+/// Resolves conflicts with the application's other Akka.Hosting calls, so that a node works whatever comes before or
+/// after it in <c>AddAkka</c>.
+/// </summary>
 internal static class AkkaNeighbours
 {
     private const string SeedNodes = OwnClusterFeature.SeedNodes;
 
-    /// <summary>To be called when the node is added, and again when all others have been. Returns warnings.</summary>
+    /// <summary>
+    /// Overrides the conflicting settings, and returns warnings. Call it when the node is added, and again after the
+    /// application's last call.
+    /// </summary>
     public static IEnumerable<string> Settle(AkkaConfigurationBuilder akka)
     {
-        // WithRemoting chooses the remote provider, which beats the one in our settings.
+        // WithRemoting selects the remote provider, which takes precedence over the cluster provider in our HOCON.
         if (akka.ActorRefProvider is not { HasValue: true, Value: ProviderSelection.Custom })
             akka.WithActorRefProvider(ProviderSelection.Cluster.Instance);
         var present = akka.Configuration.GetOrElse(Config.Empty);
-        if (HidesOurSharding(present) is { Length: > 0 } ours)
-            akka.AddHocon(ours, HoconAddMode.Prepend);
+        if (HiddenShardingSettings(present) is { Length: > 0 } overrides)
+            akka.AddHocon(overrides, HoconAddMode.Prepend);
         if (!present.HasPath(SeedNodes) || present.GetStringList(SeedNodes).Count == 0)
             return [];
         akka.AddHocon($"{SeedNodes} = []", HoconAddMode.Prepend);
         return
         [
-            $"{SeedNodes} is ignored: nodes find each other through the database, and a first seed node would form a second cluster. Remove it.",
+            $"{SeedNodes} is ignored: nodes find each other through the database, "
+                + "and a first seed node would form a second cluster. Remove it.",
         ];
     }
 
     /// <summary>
-    /// <c>WithClustering</c> and its like add Akka's reference settings, which hide ours if they come first. Returns ours for each key that has
-    /// Akka's default value.
+    /// Returns HOCON with our sharding value for each key that has Akka's default value. <c>WithClustering</c> and
+    /// similar calls add Akka's reference settings, which hide ours if they come first.
     /// </summary>
-    private static string HidesOurSharding(Config present)
+    private static string HiddenShardingSettings(Config present)
     {
         if (!present.HasPath("akka.cluster.sharding.guardian-name"))
-            return ""; // Only the reference settings name it.
-        var stock = ClusterSharding.DefaultConfig().WithFallback(ClusterSingleton.DefaultConfig());
+            return ""; // Only the reference settings have this key, so they were not added.
+        var akkaDefaults = ClusterSharding.DefaultConfig().WithFallback(ClusterSingleton.DefaultConfig());
         return string.Join(
             '\n',
             from key in KeysOf(ShardRegions.Tuning.Root, "")
-            where present.HasPath(key) && stock.HasPath(key) && present.GetString(key) == stock.GetString(key)
+            where
+                present.HasPath(key)
+                && akkaDefaults.HasPath(key)
+                && present.GetString(key) == akkaDefaults.GetString(key)
             select $"{key} = \"{ShardRegions.Tuning.GetString(key)}\""
         );
     }

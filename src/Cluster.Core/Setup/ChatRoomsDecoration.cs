@@ -6,10 +6,13 @@ namespace ActorCluster.Hosting;
 /// <summary>Registers decorators of <see cref="IChatRooms"/>.</summary>
 public static class ChatRoomsDecoration
 {
-    /// <summary>Puts a decorator around the <see cref="IChatRooms"/> that is registered so far. The last one added is called first.</summary>
+    /// <summary>
+    /// Puts a decorator around the <see cref="IChatRooms"/> that is registered so far. The last one added is called
+    /// first.
+    /// </summary>
     /// <typeparam name="TDecorator">
-    /// Usually derived from <see cref="DelegatingChatRooms"/>. Its constructor takes an <see cref="IChatRooms"/>, and may take other services.
-    /// It has the lifetime of what it decorates, which is a singleton by default.
+    /// Usually derived from <see cref="DelegatingChatRooms"/>. Its constructor takes an <see cref="IChatRooms"/>, and
+    /// may take other services. It has the lifetime of what it decorates, which is a singleton by default.
     /// </typeparam>
     public static IServiceCollection DecorateChatRooms<TDecorator>(this IServiceCollection services)
         where TDecorator : class, IChatRooms
@@ -34,7 +37,9 @@ public static class ChatRoomsDecoration
         return services;
     }
 
-    /// <summary>The container still creates and disposes the inner service.</summary>
+    /// <summary>
+    /// Re-registers the inner service under a key, so that the container still creates and disposes it.
+    /// </summary>
     private static ServiceDescriptor WithKey(ServiceDescriptor service, object key) =>
         service switch
         {

@@ -6,28 +6,40 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Runs an application whose node rejoins after it was downed, as after a long pause or a network partition.</summary>
+/// <summary>
+/// Runs an application so that its node rejoins after it was downed, for example after a long pause or a network
+/// partition.
+/// </summary>
 public static class ClusterHost
 {
-    private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(30);
+    /// <summary>
+    /// After a host has run for this long, the next restart is immediate. Otherwise the delay doubles.
+    /// </summary>
+    private static readonly TimeSpan s_stableAfter = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_restartDelayMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>Runs what the program builds, and builds it again for each new incarnation of its node.</summary>
-    /// <param name="args">The command line, handed on.</param>
-    /// <param name="build">Builds the whole host: actors of the program's own must restart too.</param>
+    /// <summary>
+    /// Builds and runs the application's host, and builds it again for each new incarnation (restart) of its node.
+    /// </summary>
+    /// <param name="args">The command-line arguments, which are passed to <paramref name="build"/>.</param>
+    /// <param name="build">Builds the whole host, because the application's own actors must restart too.</param>
     /// <returns>
-    /// The exit code: 0 stopped gracefully; 64 rejected at start, one line on the error stream for each fault; 70 a broken
-    /// invariant; 75 downed, with <c>Cluster:OnDown</c> on <c>Exit</c>; 76 without the database for too long; 78 another
-    /// database.
+    /// The exit code. 0: stopped gracefully. 64: the start was rejected, with one line on standard error for each
+    /// error. 70: an invariant was violated. 75: the node was downed, and <c>Cluster:OnDown</c> is <c>Exit</c>. 76: the
+    /// database was unavailable for too long. 78: the database is not the one that the node used before.
     /// </returns>
     /// <remarks>
-    /// An exception of the application passes through unchanged. So does a rejected start under <c>WebApplicationFactory</c>, where the
-    /// host is built only once. A host without a node, such as one with only the SignalR backplane, is rebuilt when Akka.Cluster downs it.
+    /// An exception of the application passes through unchanged. So does a rejected start under
+    /// <c>WebApplicationFactory</c>, where the host is built only once. A host without a node, such as one with only
+    /// the SignalR backplane, is rebuilt when Akka.Cluster downs it.
     /// </remarks>
     public static Task<int> RunAsync(string[] args, Func<string[], IHost> build) =>
         RunAsync(args, build, CancellationToken.None);
 
-    /// <summary>The same for a process that is stopped by other means than a signal, as a service of Windows is.</summary>
+    /// <summary>
+    /// Runs the application like the other overload, for a process that is stopped by a token instead of a signal, such
+    /// as a Windows service.
+    /// </summary>
     public static async Task<int> RunAsync(string[] args, Func<string[], IHost> build, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(build);
@@ -40,10 +52,10 @@ public static class ClusterHost
         using var stopped = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var onTerm = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var onInt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
-        var pause = TimeSpan.Zero;
+        var restartDelay = TimeSpan.Zero;
         while (true)
         {
-            var since = Stopwatch.GetTimestamp();
+            var startedAt = Stopwatch.GetTimestamp();
             var run = new HostRun();
             if (await run.RunAsync(() => build(args), stopped.Token).ConfigureAwait(false) is { } rejected)
             {
@@ -54,16 +66,18 @@ public static class ClusterHost
                 return ExitCodes.Left;
             if (!end.Restarts || !run.MayRejoin)
                 return end.ExitCode;
-            pause =
-                Stopwatch.GetElapsedTime(since) >= SteadyAfter
+            restartDelay =
+                Stopwatch.GetElapsedTime(startedAt) >= s_stableAfter
                     ? TimeSpan.Zero
-                    : TimeSpan.FromSeconds(Math.Clamp(2 * pause.TotalSeconds, 0.5, PauseMax.TotalSeconds));
-            await Task.Delay(pause, stopped.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    : TimeSpan.FromSeconds(
+                        Math.Clamp(2 * restartDelay.TotalSeconds, 0.5, s_restartDelayMax.TotalSeconds)
+                    );
+            await Task.Delay(restartDelay, stopped.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (stopped.IsCancellationRequested)
                 return ExitCodes.Left;
         }
 
-        // The host listens to these itself while there is one; between two of them nobody else would.
+        // A running host handles these signals itself. This handler covers the time between two hosts.
         void Stop(PosixSignalContext signal)
         {
             signal.Cancel = true;

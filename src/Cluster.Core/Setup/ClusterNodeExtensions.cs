@@ -16,24 +16,27 @@ namespace ActorCluster.Hosting;
 public static class ClusterNodeExtensions
 {
     /// <summary>
-    /// Lets ActorCluster run the cluster: discovery through the database, links encrypted with <c>Cluster:Secret</c>, downing and
-    /// a journal. Call it first; actors that are added after it start when the node is a member.
+    /// Lets ActorCluster run the cluster: discovery through the database, links encrypted with <c>Cluster:Secret</c>,
+    /// downing and a journal. Call it first; actors that are added after it start when the node is a member.
     /// </summary>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="section">The settings, usually <c>Configuration.GetSection("Cluster")</c>.</param>
-    /// <param name="defaults">Values of the program's own, which the section may change.</param>
-    /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
-    /// <remarks>Sets <c>akka.*</c> keys only where the program has not: its own values win.</remarks>
+    /// <param name="defaults">Sets the application's default values, which the section can override.</param>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid. The message has one line for each error.
+    /// </exception>
+    /// <remarks>It sets only the <c>akka.*</c> keys that the application has not set itself.</remarks>
     public static AkkaConfigurationBuilder WithClusterNode(
         this AkkaConfigurationBuilder akka,
         IConfigurationSection section,
         Action<ClusterOptions>? defaults = null
     ) => AddNode(akka, section, defaults, complete: null);
 
+    /// <summary>Binds and validates the settings, and adds the node with all its features.</summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="section">The settings.</param>
-    /// <param name="defaults">Runs before they are bound.</param>
-    /// <param name="complete">Runs after that.</param>
+    /// <param name="defaults">Changes the options before the settings are bound.</param>
+    /// <param name="complete">Changes the options after the settings are bound.</param>
     internal static AkkaConfigurationBuilder AddNode(
         AkkaConfigurationBuilder akka,
         IConfigurationSection section,
@@ -48,31 +51,31 @@ public static class ClusterNodeExtensions
         var options = new ClusterOptions();
         defaults?.Invoke(options);
         var imported = NodeImport.Read(options, section);
-        var unfit = ClusterOptionsBinder.Bind(options, imported.Settings);
-        var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, section);
+        var importErrors = ClusterOptionsBinder.Bind(options, imported.Settings);
+        var (bindingErrors, ignored, warnings) = ClusterOptionsBinder.Bind(options, section);
         if (imported.Hosts.Count > 0)
-            options.Node.Name = imported.Settings["Cluster:Node:Name"]; // As the list of hosts spells it.
+            options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
         options.Node.Name = ReplicaName.Of(options.Node.Name);
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
-        string[] faults =
+        string[] errors =
         [
-            .. unfit,
-            .. unread,
+            .. importErrors,
+            .. bindingErrors,
             .. NodeImport.Faults(imported, options),
             .. ClusterOptionsValidator.Faults(options),
         ];
-        if (faults.Length > 0)
-            throw new ClusterStartException(string.Join('\n', faults));
+        if (errors.Length > 0)
+            throw new ClusterStartException(string.Join('\n', errors));
         var state = new NodeState(options.ForRuntime(), ownsCluster: true);
-        var known = new KnownStore(options.Data, state.Store);
+        var knownStore = new KnownStore(options.Data, state.Store);
         var node = ClusterNode.Add(akka, state, section, controllers => new OwnClusterFeature(
             state,
             controllers,
             ClusterSecret.Of(options.Secrets),
-            known
+            knownStore
         ));
-        node.Doubts.AddRange([.. doubts, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
+        node.Doubts.AddRange([.. warnings, .. imported.Warnings, .. AkkaNeighbours.Settle(akka)]);
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Ways);
         CoreFeatures.Add(
             akka,
@@ -91,43 +94,69 @@ public static class ClusterNodeExtensions
     public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) =>
         Enable<ChatFeature>(akka, role: null);
 
-    /// <summary>Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.</summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
-    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">Settings are invalid, or there is no SQLite or PostgreSQL database to use.</exception>
+    /// <summary>
+    /// Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.
+    /// </summary>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
+    /// </param>
+    /// <param name="role">
+    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
+    /// </param>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid, or there is no SQLite or PostgreSQL database to use.
+    /// </exception>
     public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) =>
         Enable<ChatFeature>(akka, role);
 
-    /// <summary>Hosts conferences on every node. The application calls them through <see cref="IConferences"/>.</summary>
+    /// <summary>
+    /// Hosts conferences on every node. The application calls them through <see cref="IConferences"/>.
+    /// </summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka) =>
         Enable<ConferencesFeature>(akka, role: null);
 
-    /// <summary>Hosts conferences on the members that have a role. Other nodes that make this call reach them there.</summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
-    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
+    /// <summary>
+    /// Hosts conferences on the members that have a role. Other nodes that make this call reach them there.
+    /// </summary>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
+    /// </param>
+    /// <param name="role">
+    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
+    /// </param>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka, string? role) =>
         Enable<ConferencesFeature>(akka, role);
 
-    /// <summary>Hosts the records of who is online on every node. The application calls them through <see cref="IPresence"/>.</summary>
+    /// <summary>
+    /// Hosts presence, which tracks the users that are online, on every node. The application calls it through
+    /// <see cref="IPresence"/>.
+    /// </summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) =>
         Enable<PresenceFeature>(akka, role: null);
 
     /// <summary>
-    /// Hosts the records of who is online on the members that have a role. Other nodes that make this call reach them there.
+    /// Hosts presence on the members that have a role. Other nodes that make this call reach it there.
     /// </summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.</param>
-    /// <param name="role">An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.</param>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
+    /// </param>
+    /// <param name="role">
+    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
+    /// </param>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) =>
         Enable<PresenceFeature>(akka, role);
 
     /// <summary>
-    /// Adds ActorCluster's journal and snapshot store to an existing cluster. The default plugins stay as they are: an actor
-    /// opts in with the ids of <see cref="Persistence.ClusterPersistence"/>. After <see cref="WithClusterNode"/> it does nothing.
+    /// Adds ActorCluster's journal and snapshot store to an existing cluster. The default plugins stay as they are: an
+    /// actor opts in with the ids of <see cref="Persistence.ClusterPersistence"/>. After <see cref="WithClusterNode"/>
+    /// it does nothing.
     /// </summary>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
     public static AkkaConfigurationBuilder WithClusterPersistence(this AkkaConfigurationBuilder akka)

@@ -17,12 +17,12 @@ namespace ActorCluster.Hosting;
 /// <summary>Settings of a node, bound from the section <c>Cluster</c>.</summary>
 public sealed class ClusterOptions : ISettingsRoot
 {
-    /// <summary>This node.</summary>
+    /// <summary>The name, addresses and roles of this node.</summary>
     public NodeOptions Node { get; set; } = new();
 
     /// <summary>
-    /// Node names in the clients' failover order, separated by commas; if empty, nodes are ordered by age. Nodes discover each
-    /// other through the database.
+    /// Node names in the clients' failover order, separated by commas; if empty, nodes are ordered by age. Nodes
+    /// discover each other through the database.
     /// </summary>
     public string Hosts { get; set; } = "";
 
@@ -30,24 +30,26 @@ public sealed class ClusterOptions : ISettingsRoot
     public Affinity Affinity { get; set; } = Affinity.List;
 
     /// <summary>
-    /// Origins of web pages that may open client connections (<c>https://chat.example.com</c>), separated by commas, beside the
-    /// node's own and the members' client URLs.
+    /// Origins of web pages that may open client connections (<c>https://chat.example.com</c>), separated by commas,
+    /// besides the node's own and the members' client URLs.
     /// </summary>
     public string Origins { get; set; } = "";
 
     /// <summary>The cluster's database.</summary>
     public StoreOptions Store { get; set; } = new();
 
-    /// <summary>This node's data folder, on a local file system; made if missing.</summary>
+    /// <summary>This node's data folder, on a local file system. It is created if it is missing.</summary>
     public string Data { get; set; } = "data";
 
     /// <summary>
-    /// The cluster's secret, the same on every node: links between nodes are encrypted by it, and session tokens signed. Two
-    /// values, separated by a comma, while it is being rotated: the first is used, both are accepted.
+    /// The cluster's secret, the same on every node. It encrypts the links between nodes and signs session tokens.
+    /// During a rotation, give two values separated by a comma: the first is used, and both are accepted.
     /// </summary>
     public string Secret { get; set; } = "";
 
-    /// <summary>Which side survives a network partition. Until it is downed, the other side may show stale history and presence.</summary>
+    /// <summary>
+    /// Which side survives a network partition. Until it is downed, the other side may show stale history and presence.
+    /// </summary>
     public DowningOptions Downing { get; set; } = new();
 
     /// <summary>Audio and video of conferences on this node.</summary>
@@ -59,7 +61,7 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>Where uploaded files are kept, and how large they may be.</summary>
     public FileStoreOptions Files { get; set; } = new();
 
-    /// <summary>Backups by schedule.</summary>
+    /// <summary>The settings for scheduled backups.</summary>
     public BackupOptions Backup { get; set; } = new();
 
     /// <summary>How controllers fail over to another node.</summary>
@@ -68,25 +70,29 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>Where jobs run.</summary>
     public JobOptions Jobs { get; set; } = new();
 
-    /// <summary>Jobs at set times, by a name of your choice.</summary>
+    /// <summary>Scheduled jobs, each under a name of your choice.</summary>
     public Dictionary<string, ScheduleOptions> Schedules { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Programs that this node runs at its start and stop, and at the controller's.</summary>
+    /// <summary>
+    /// Programs that this node runs when it starts or stops, and when the controller starts or stops on it.
+    /// </summary>
     public HookOptions Hooks { get; set; } = new();
 
     /// <summary>This node's periodic health checks, by a name of your choice.</summary>
     public Dictionary<string, CheckerOptions> Checkers { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Mails and webhooks.</summary>
+    /// <summary>Notifications of cluster events to operators, by mail or webhook.</summary>
     public NotifyOptions Notify { get; set; } = new();
 
     /// <summary>Receivers of the events of rooms and conferences, by a name of your choice.</summary>
     public Dictionary<string, RoomWebhookOptions> Webhooks { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Files of other products.</summary>
+    /// <summary>Configuration files of other products from which settings are imported.</summary>
     public ImportOptions Import { get; set; } = new();
 
-    /// <summary>What people call the nodes, by their names; each node announces the first 200 characters of its own.</summary>
+    /// <summary>
+    /// Human-readable descriptions of the nodes, by node name. Each node announces the first 200 characters of its own.
+    /// </summary>
     public Dictionary<string, string> Descriptions { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The limits of this node.</summary>
@@ -95,12 +101,12 @@ public sealed class ClusterOptions : ISettingsRoot
     /// <summary>How long rooms keep their history.</summary>
     public RetentionOptions Retention { get; set; } = new();
 
-    /// <summary>The search of messages.</summary>
+    /// <summary>The settings for message search.</summary>
     public SearchOptions Search { get; set; } = new();
 
     /// <summary>
-    /// What a running node does when it is downed: <c>Rejoin</c> as a new incarnation in the same process, or <c>Exit</c> with
-    /// code 75.
+    /// What a running node does when it is downed: <c>Rejoin</c> as a new incarnation in the same process, or
+    /// <c>Exit</c> with code 75.
     /// </summary>
     public OnDown OnDown { get; set; } = OnDown.Rejoin;
 
@@ -110,7 +116,9 @@ public sealed class ClusterOptions : ISettingsRoot
 
     internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 
-    /// <summary>The part that the runtime reads. It shares its sections with these options.</summary>
+    /// <summary>
+    /// Returns the subset of options that the runtime package reads. It shares its section objects with this instance.
+    /// </summary>
     internal RuntimeOptions ForRuntime() =>
         new()
         {
@@ -129,13 +137,15 @@ public sealed class ClusterOptions : ISettingsRoot
 public sealed class PlacementOptions
 {
     /// <summary>
-    /// <c>weighted-participants</c>: the node with the least load once the conference is there; <c>least-conferences</c>: the one
-    /// with the fewest for its capacity. An <see cref="IPlacementPolicy"/> among the program's services comes before either.
+    /// The placement policy. <c>weighted-participants</c> chooses the node with the least load after the conference is
+    /// added. <c>least-conferences</c> chooses the node with the fewest conferences for its capacity. An
+    /// <see cref="IPlacementPolicy"/> in the application's services takes precedence over both.
     /// </summary>
     public string Policy { get; set; } = WeightedParticipants.Instance.Name;
 
     /// <summary>
-    /// What links between zones carry, in Mbit/s: <c>berlin/paris=100, berlin/rome=50</c>. A link that is not named has no limit.
+    /// The capacities of the links between zones, in Mbit/s: <c>berlin/paris=100, berlin/rome=50</c>. A link that is
+    /// not listed has no limit.
     /// </summary>
     public string Links { get; set; } = "";
 }
@@ -149,21 +159,28 @@ public sealed class LimitOptions
     /// <summary>How long a call to a room is retried before it fails, 10 ms to 5 min.</summary>
     public TimeSpan AskTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long the application's filters together may take for one message before it is rejected, 10 ms to 1 min.</summary>
+    /// <summary>
+    /// How long the application's filters together may take for one message before it is rejected, 10 ms to 1 min.
+    /// </summary>
     public TimeSpan FilterTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>How long the application's user directory may take for one request, 10 ms to 1 min.</summary>
     public TimeSpan DirectoryTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long the application's room policy may take for one request, or for 16 rooms of a list, 10 ms to 1 min.</summary>
+    /// <summary>
+    /// How long the application's room policy may take for one request, or for 16 rooms of a list, 10 ms to 1 min.
+    /// </summary>
     public TimeSpan PolicyTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Client connections of this node, 1 to 1,000,000; one more is refused with 503.</summary>
+    /// <summary>
+    /// The maximum number of client connections of this node, 1 to 1,000,000. Further ones are rejected with 503.
+    /// </summary>
     public int Connections { get; set; } = 20_000;
 
     /// <summary>
-    /// Messages and other changes that one user may send through this node: so many at once, and as many again in each minute.
-    /// 1 to 1,000,000; 0, the default, for no limit. Clients wait and send the rest then.
+    /// The rate limit for messages and other changes that one user sends through this node. It is both the burst size
+    /// and the refill per minute: 1 to 1,000,000, or 0 (the default) for no limit. Clients that reach it wait, and then
+    /// send the rest.
     /// </summary>
     public int UserMessages { get; set; }
 
@@ -175,11 +192,12 @@ public sealed class LimitOptions
 public sealed class RetentionOptions
 {
     /// <summary>
-    /// No read returns older events, and they are deleted with their files. 2 days to 100 years; zero keeps them at any age.
+    /// The maximum age of events, 2 days to 100 years, or zero for no limit. Older events are never returned, and are
+    /// deleted with their files.
     /// </summary>
     public TimeSpan JournalAge { get; set; } = TimeSpan.FromDays(365);
 
-    /// <summary>Most events of one room, 10,000 or more; zero to keep any number.</summary>
+    /// <summary>The maximum number of events of one room: 10,000 or more, or zero for no limit.</summary>
     public long JournalRows { get; set; } = 1_000_000;
 }
 

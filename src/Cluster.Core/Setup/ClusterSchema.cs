@@ -16,7 +16,7 @@ using ActorCluster.UserData;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>The tables of all features, for tools that fill a database without running a node.</summary>
+/// <summary>The migrations of all features, for tools that fill a database without running a node.</summary>
 internal static class ClusterSchema
 {
     public static IReadOnlyList<Migration> All { get; } =
@@ -39,11 +39,11 @@ internal static class ClusterSchema
         .. TaskReportFeature.Tables,
     ];
 
-    /// <summary>Prepares a database as a node's start does.</summary>
+    /// <summary>Prepares a database in the same way as a starting node.</summary>
     public static Task PrepareAsync(
         StoreAddress store,
-        TakeOver former,
+        TakeOver takeOver,
         Action<string> waits,
         CancellationToken cancel = default
-    ) => StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), former], cancel);
+    ) => StorePreparation.RunAsync(store, All, waits, [new DatabaseCheck(store, known: null), takeOver], cancel);
 }

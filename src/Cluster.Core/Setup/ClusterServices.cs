@@ -27,13 +27,14 @@ namespace ActorCluster.Hosting;
 public static class ClusterServices
 {
     /// <summary>
-    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>, <see cref="IJobs"/>,
-    /// <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/> and <see cref="IEntities{TState, TCommand, TEvent}"/>
-    /// for the actor system that <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
+    /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>,
+    /// <see cref="IJobs"/>, <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/> and
+    /// <see cref="IEntities{TState, TCommand, TEvent}"/> for the actor system that <c>AddAkka</c> creates. The
+    /// gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
-    /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor system, so that health
-    /// checks are answered while the node waits for the database or for other nodes.
+    /// With <see cref="ClusterNodeExtensions.WithClusterNode"/> the host then starts its web server before the actor
+    /// system, so that health checks are answered while the node waits for the database or for other nodes.
     /// </remarks>
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
@@ -84,7 +85,7 @@ public static class ClusterServices
 
     private static void AddMedia(IServiceCollection services)
     {
-        // An application may bring its own.
+        // The application may register its own media server.
         services.TryAddSingleton<IMediaServer>(provider => new JanusMediaServer(
             provider.Options().Media,
             Path.Combine(provider.Options().Data, provider.Node().Name),
@@ -148,22 +149,25 @@ public static class ClusterServices
     private static ClusterOptions Options(this IServiceProvider provider) =>
         provider.GetRequiredService<OptionsFeature>().Options;
 
+    /// <summary>Connects the node to the start and stop of the .NET host.</summary>
     private sealed class NodeLifecycle(AkkaConfigurationBuilder akka, IServiceProvider services) : HostLifecycle
     {
         private readonly ClusterNode _node = CoreFeatures.Of(akka);
-        private readonly WebServerFirst _order = new(services);
+        private readonly WebServerFirst _startOrder = new(services);
 
-        /// <summary>The application has added all that it wants to the actor system, which does not exist yet.</summary>
+        /// <summary>
+        /// Runs after the application has finished configuring the actor system, and before that system is created.
+        /// </summary>
         public override Task StartingAsync(CancellationToken cancellationToken)
         {
             if (!_node.State.OwnsCluster)
                 return Task.CompletedTask;
             _node.Doubts.AddRange(AkkaNeighbours.Settle(akka));
-            return _order.StartingAsync(cancellationToken);
+            return _startOrder.StartingAsync(cancellationToken);
         }
 
         public override Task StartedAsync(CancellationToken cancellationToken) =>
-            _order.StartedAsync(cancellationToken);
+            _startOrder.StartedAsync(cancellationToken);
 
         /// <summary>Sends clients to other nodes before the web server waits for their connections to end.</summary>
         public override Task StoppingAsync(CancellationToken cancellationToken) => _node.Stages.StopServingAsync();

@@ -27,7 +27,9 @@ namespace ActorCluster.Hosting;
 /// <summary>Adds the features of this package to a node. Their order here is the order within each stage.</summary>
 internal static class CoreFeatures
 {
-    /// <summary>The node of an actor system, with these features.</summary>
+    /// <summary>
+    /// Returns the node of an actor system, and adds these features to it if it does not have them yet.
+    /// </summary>
     /// <inheritdoc cref="ClusterNode.Of" path="/exception" />
     public static ClusterNode Of(AkkaConfigurationBuilder akka)
     {
@@ -44,7 +46,8 @@ internal static class CoreFeatures
         var options = node.Add(settings).Options;
         var journal = node.Add(new JournalFeature(state));
 
-        // Early, so that the stop hook runs after the others have stopped.
+        // Features stop in reverse order, so adding the hooks early makes the stop hook run after the others have
+        // stopped.
         var jobs = new JobsFeature(state, node.Controllers, options.Schedules);
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
@@ -103,16 +106,22 @@ internal static class CoreFeatures
             JournalRows = options.Retention.JournalRows,
         };
 
-    /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
+    /// <summary>Binds and validates the options for a node in the application's own Akka cluster.</summary>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid. The message has one line for each error.
+    /// </exception>
     private static OptionsFeature BindInExistingCluster(ClusterNode node)
     {
         var options = new ClusterOptions();
-        var (unread, ignored, doubts) = ClusterOptionsBinder.Bind(options, node.Settings);
+        var (bindingErrors, ignored, warnings) = ClusterOptionsBinder.Bind(options, node.Settings);
         options.Node = node.State.Options.Node;
         options.Store = node.State.Options.Store;
-        if (unread.AddRange(ClusterOptionsValidator.FaultsInExistingCluster(options)) is { IsEmpty: false } faults)
-            throw new ClusterStartException(string.Join('\n', faults));
-        node.Doubts.AddRange([.. doubts.Except(node.Doubts)]);
+        if (
+            bindingErrors.AddRange(ClusterOptionsValidator.FaultsInExistingCluster(options)) is
+            { IsEmpty: false } errors
+        )
+            throw new ClusterStartException(string.Join('\n', errors));
+        node.Doubts.AddRange([.. warnings.Except(node.Doubts)]);
         return new OptionsFeature(node.State, options, node.Settings.Path, node.Doubts) { Ignored = ignored };
     }
 }

@@ -11,21 +11,31 @@ public static class EntityExtensions
 {
     private const string Roles = "akka.cluster.roles";
 
-    /// <summary>Traces and metrics name calls by their kind.</summary>
+    /// <summary>
+    /// The names of the built-in kinds. They are reserved because traces and metrics identify calls by their kind.
+    /// </summary>
     private static readonly string[] s_reserved = ["room", "private", "direct", "conference", "presence"];
 
     /// <summary>
     /// Hosts a kind of entity as sharded, persistent actors. The application calls them through
-    /// <see cref="IEntities{TState, TCommand, TEvent}"/>, which <see cref="ClusterServices.AddClusterServices"/> provides.
+    /// <see cref="IEntities{TState, TCommand, TEvent}"/>, which <see cref="ClusterServices.AddClusterServices"/>
+    /// provides.
     /// </summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.</param>
-    /// <param name="kind">
-    /// 1 to 64 letters, digits, '-', '_' or '.', in any case. The events are stored under it, so it never changes.
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.
     /// </param>
-    /// <param name="rules">What the entities do.</param>
-    /// <param name="options">Null for the defaults.</param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">The name is invalid or in use, or the types cannot be stored.</exception>
+    /// <param name="kind">
+    /// The kind's name: 1 to 64 letters, digits, '-', '_' or '.', case-insensitive. Events are stored under it, so it
+    /// must never change.
+    /// </param>
+    /// <param name="rules">The rules that define the entities' behaviour.</param>
+    /// <param name="options">The kind's options; null for the defaults.</param>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// The name is invalid or in use, or the types cannot be stored.
+    /// </exception>
     public static AkkaConfigurationBuilder WithEntities<TState, TCommand, TEvent>(
         this AkkaConfigurationBuilder akka,
         string kind,
@@ -42,23 +52,27 @@ public static class EntityExtensions
         var node = CoreFeatures.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
         var name = kind.Trim().ToLowerInvariant();
-        var fault =
-            !PlainName.Is(name) ? $"is no name; {PlainName.Mend}"
-            : s_reserved.Contains(name) ? "is one of ActorCluster's own; rename it"
-            : kinds.Kinds.Any(other => other.Name == name) ? "was added twice; rename one"
-            : kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same
-                ? $"has the same three types as '{same.Name}'; give it a type of its own"
-            : null;
-        if (fault is not null)
-            throw new ClusterStartException($"WithEntities: the kind '{kind}' {fault}.");
+        string? error = null;
+        if (!PlainName.Is(name))
+            error = $"is no name; {PlainName.Mend}";
+        else if (s_reserved.Contains(name))
+            error = "is one of ActorCluster's own; rename it";
+        else if (kinds.Kinds.Any(other => other.Name == name))
+            error = "was added twice; rename one";
+        else if (kinds.Find<EntityKind<TState, TCommand, TEvent>>() is { } same)
+            error = $"has the same three types as '{same.Name}'; give it a type of its own";
+        if (error is not null)
+            throw new ClusterStartException($"WithEntities: the kind '{kind}' {error}.");
 
         var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();
-        var feature = node.Add(new EntityKindFeature(node.State, kinds.Host, KindOf(name, rules, options.Json), role));
+        var feature = node.Add(
+            new EntityKindFeature(node.State, kinds.Host, CreateKind(name, rules, options.Json), role)
+        );
         kinds.Add(feature);
         return feature.OwnRole is { } own ? WithRole(akka, own) : akka;
     }
 
-    private static EntityKind<TState, TCommand, TEvent> KindOf<TState, TCommand, TEvent>(
+    private static EntityKind<TState, TCommand, TEvent> CreateKind<TState, TCommand, TEvent>(
         string name,
         IEntityRules<TState, TCommand, TEvent> rules,
         JsonSerializerOptions json

@@ -7,15 +7,22 @@ namespace ActorCluster.Hosting;
 /// <summary>Adds code that runs after events are committed.</summary>
 public static class FeedExtensions
 {
-    /// <summary>Delivers every committed event to <typeparamref name="T"/>, on one of the nodes that make this call.</summary>
+    /// <summary>
+    /// Delivers every committed event to <typeparamref name="T"/>, on one of the nodes that make this call.
+    /// </summary>
     /// <typeparam name="T">The handler; its constructor gets services of the application.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
     /// <param name="name">
-    /// The key of its stored cursor: 1 to 59 letters, digits, '-', '_' or '.'. A handler with a new name has a new cursor.
+    /// The key of its stored cursor: 1 to 59 letters, digits, '-', '_' or '.'. A handler with a new name has a new
+    /// cursor.
     /// </param>
-    /// <param name="configure">Changes its options.</param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">The name is invalid or already in use, or an option is out of range.</exception>
+    /// <param name="configure">Changes the handler's options.</param>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// The name is invalid or already in use, or an option is out of range.
+    /// </exception>
     public static AkkaConfigurationBuilder WithFeedHandler<T>(
         this AkkaConfigurationBuilder akka,
         string name,
@@ -23,17 +30,20 @@ public static class FeedExtensions
     )
         where T : class, IFeedHandler
     {
-        var make = FactoryOf<T>();
+        var createHandler = FactoryOf<T>();
         FeedOf(akka)
             .Add(
-                new(name.ToLowerInvariant(), OptionsOf(configure), (scope, happened, _, cancel) =>
-                    make(scope).HandleAsync(happened, cancel)
+                new(name.ToLowerInvariant(), OptionsOf(configure), (scope, feedEvent, _, cancel) =>
+                    createHandler(scope).HandleAsync(feedEvent, cancel)
                 )
             );
         return akka;
     }
 
-    /// <summary>Tells <typeparamref name="T"/> of each user who was mentioned or written to while offline. It needs <c>WithPresence</c>.</summary>
+    /// <summary>
+    /// Notifies <typeparamref name="T"/> of each user who was mentioned or sent a direct message while offline. It
+    /// needs <c>WithPresence</c>.
+    /// </summary>
     /// <inheritdoc cref="WithFeedHandler" path="/*[not(self::summary)]" />
     public static AkkaConfigurationBuilder WithMissedMessageHandler<T>(
         this AkkaConfigurationBuilder akka,
@@ -55,7 +65,10 @@ public static class FeedExtensions
         return options;
     }
 
-    /// <summary>A type that is registered as a service has the lifetime that the application gave it.</summary>
+    /// <summary>
+    /// Returns a factory that resolves the type from the services, with its registered lifetime, or creates an instance
+    /// if it is not registered.
+    /// </summary>
     private static Func<IServiceProvider, T> FactoryOf<T>()
         where T : class
     {

@@ -11,7 +11,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>The node as its gateway and its operators see it.</summary>
+/// <summary>
+/// Implements <see cref="IGatewayNode"/>: it reports this node's settings, readiness and status to the gateway and to
+/// operators.
+/// </summary>
 internal sealed class GatewayNode(
     NodeState node,
     ClusterOptions options,
@@ -21,7 +24,7 @@ internal sealed class GatewayNode(
     IControllers controllers
 ) : IGatewayNode
 {
-    private readonly OwnClusterFeature? _own = membership as OwnClusterFeature;
+    private readonly OwnClusterFeature? _ownCluster = membership as OwnClusterFeature;
 
     public string Name => options.Node.Name;
 
@@ -48,9 +51,9 @@ internal sealed class GatewayNode(
     public NodeReadiness Readiness =>
         node.State switch
         {
-            _ when node.End is null && Findings is [{ IsFault: true } fault, ..] => new NodeReadiness(
+            _ when node.End is null && Findings is [{ IsFault: true } finding, ..] => new NodeReadiness(
                 false,
-                fault.Text
+                finding.Text
             ),
             HostState.Serving => new NodeReadiness(
                 true,
@@ -87,21 +90,21 @@ internal sealed class GatewayNode(
         var counts = diagnostics.Shards?.Latest();
         return new ClusterStatus(
             Name,
-            PlaceOf(node.Membership?.Self.Id),
-            Mode(),
+            OrdinalOf(node.Membership?.Self.Id),
+            DescribeMode(),
             StoreLocation.Describe(node.Store),
             node.Membership?.StoreFault ?? node.WaitsFor,
             View: Incarnations.Length == 0 ? 0 : Incarnations.Max(incarnation => incarnation.Ordinal),
-            Members: [.. Incarnations.OrderBy(incarnation => incarnation.Ordinal).Select(LineOf)],
+            Members: [.. Incarnations.OrderBy(incarnation => incarnation.Ordinal).Select(ToStatusLine)],
             Shards: [.. ShardLines(counts)],
             Singletons: [.. controllers.Status],
-            JoinBlockedBy: node.WaitsFor is { } waits ? [waits] : [],
+            JoinBlockedBy: node.WaitsFor is { } blocker ? [blocker] : [],
             LastDecisions: node.Membership?.Decisions ?? [],
             LastEnd: node.End?.Reason,
             ActiveEntities: counts?.Entities ?? 0,
             UncommittedRows: 0,
-            Witnesses: _own?.Witnesses?.Status ?? [],
-            BrokenLinks: _own?.Detours?.Status ?? [],
+            Witnesses: _ownCluster?.Witnesses?.Status ?? [],
+            BrokenLinks: _ownCluster?.Detours?.Status ?? [],
             Settings: new SettingsStatus(
                 Live.Version,
                 membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.Of(node.Options)) : []
@@ -109,7 +112,7 @@ internal sealed class GatewayNode(
             FailingTimers: 0,
             LacksAssentOf: [],
             PoolDelaySeconds: 0,
-            PolicyFault: (_own?.Rules.Resolver as ApplicationResolver)?.Fault
+            PolicyFault: (_ownCluster?.Rules.Resolver as ApplicationResolver)?.Fault
         )
         {
             Findings = Findings,
@@ -117,7 +120,7 @@ internal sealed class GatewayNode(
         };
     }
 
-    private MemberStatusLine LineOf(Incarnation incarnation) =>
+    private MemberStatusLine ToStatusLine(Incarnation incarnation) =>
         new(
             incarnation.Name,
             incarnation.Ordinal,
@@ -134,7 +137,7 @@ internal sealed class GatewayNode(
 
     private IEnumerable<ShardStatusLine> ShardLines(ShardCensus.Counts? counts) =>
         (counts?.Shards ?? [])
-            .GroupBy(region => (region.Type, Owner: NameAt(region.Node)))
+            .GroupBy(region => (region.Type, Owner: NodeNameAt(region.Node)))
             .Select(regions => new ShardStatusLine(
                 regions.Key.Type,
                 regions.Key.Owner,
@@ -144,7 +147,7 @@ internal sealed class GatewayNode(
             .OrderBy(line => line.Type, StringComparer.Ordinal)
             .ThenBy(line => line.Owner, StringComparer.Ordinal);
 
-    private string Mode() =>
+    private string DescribeMode() =>
         node.State switch
         {
             HostState.Serving => "serving",
@@ -160,10 +163,11 @@ internal sealed class GatewayNode(
             _ => "joining",
         };
 
-    private long PlaceOf(long? incarnationId) =>
+    /// <summary>Returns the ordinal of an incarnation; 0 if it is not in the membership snapshot.</summary>
+    private long OrdinalOf(long? incarnationId) =>
         Incarnations.FirstOrDefault(row => row.Id == incarnationId)?.Ordinal ?? 0;
 
-    private string NameAt(Akka.Actor.Address address) =>
+    private string NodeNameAt(Akka.Actor.Address address) =>
         Incarnations.LastOrDefault(row => row.Address == address.ToString() && row.State != IncarnationState.Down)?.Name
         ?? address.ToString();
 }

@@ -8,7 +8,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>One host from its build to its end. It need not have a node: the SignalR backplane, for example, runs without one.</summary>
+/// <summary>
+/// Builds, runs and disposes one .NET host for <see cref="ClusterHost"/>. The host need not have a node: the SignalR
+/// backplane, for example, runs without one.
+/// </summary>
 internal sealed class HostRun
 {
     private ClusterNode? _node;
@@ -16,17 +19,22 @@ internal sealed class HostRun
     private IHostApplicationLifetime? _lifetime;
     private bool _isTest;
 
-    /// <summary>How the host ended by itself; null if it was told to stop.</summary>
-    public NodeEnd? End =>
-        _node is not null ? _node.State.End
-        : _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason
-            ? new NodeEnd(ExitCodes.Down, "it was downed", Restarts: true)
-        : null;
+    /// <summary>The reason why the host ended by itself; null if it was asked to stop.</summary>
+    public NodeEnd? End
+    {
+        get
+        {
+            if (_node is not null)
+                return _node.State.End;
+            var wasDowned = _shutdown?.ShutdownReason is CoordinatedShutdown.ClusterDowningReason;
+            return wasDowned ? new NodeEnd(ExitCodes.Down, "it was downed", Restarts: true) : null;
+        }
+    }
 
     public bool MayRejoin => _node?.Get<OptionsFeature>().Options.OnDown != OnDown.Exit;
 
     /// <summary>Runs the host until it has stopped. Exceptions of the application pass through.</summary>
-    /// <returns>Why the start was rejected before the node could log it; else null.</returns>
+    /// <returns>The error if the start was rejected before the node could log it; otherwise null.</returns>
     public async Task<ClusterStartException?> RunAsync(Func<IHost> build, CancellationToken stop)
     {
         IHost? started = null;
@@ -43,17 +51,17 @@ internal sealed class HostRun
             return rejected;
         }
         catch (Exception cause)
-            when (!_isTest && (End is not null || stop.IsCancellationRequested || IsOfTheStop(cause)))
+            when (!_isTest && (End is not null || stop.IsCancellationRequested || IsCausedByStop(cause)))
         {
-            // The end says more than what broke on the way to it.
+            // The node has ended or the host is stopping, and this exception is only a side effect of that.
         }
-        catch (Exception cause) when (!_isTest && StartFailure.Describe(cause) is { } line)
+        catch (Exception cause) when (!_isTest && StartFailure.Describe(cause) is { } message)
         {
-            return new ClusterStartException(line, cause);
+            return new ClusterStartException(message, cause);
         }
         finally
         {
-            // After a failed start the node still runs, and needs the services to stop.
+            // After a failed start the node is still running. Stop it before disposing the services that it needs.
             await StopNodeAsync().ConfigureAwait(false);
             await DisposeAsync(started)
                 .ConfigureAwait(End is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
@@ -61,8 +69,14 @@ internal sealed class HostRun
         return null;
     }
 
-    /// <summary>Starts the host for a <c>WebApplicationFactory</c>, and waits until that has stopped it. All exceptions pass through.</summary>
-    /// <remarks>With <c>RunAsync</c>, the factory and the application would both stop each hosted service and dispose the host, at once.</remarks>
+    /// <summary>
+    /// Starts the host for a <c>WebApplicationFactory</c>, and waits until the factory has stopped it. All exceptions
+    /// pass through.
+    /// </summary>
+    /// <remarks>
+    /// With <see cref="RunAsync"/>, the factory and the application would both stop each hosted service and dispose the
+    /// host, concurrently.
+    /// </remarks>
     public async Task RunForFactoryAsync(Func<IHost> build, CancellationToken stop)
     {
         var host = build();
@@ -74,7 +88,8 @@ internal sealed class HostRun
         }
         catch
         {
-            // The factory drops a host that has not started. It may still read the services, so they are not disposed.
+            // The factory does not stop a host that failed to start. It may still read the services, so they are not
+            // disposed.
             await host.StopAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await StopNodeAsync().ConfigureAwait(false);
             throw;
@@ -104,13 +119,16 @@ internal sealed class HostRun
             return;
         }
         _node = CoreFeatures.Of(akka);
-        var own = _node.State.Options.Node;
-        var (key, address) = own.Bind.Length > 0 ? (nameof(own.Bind), own.Bind) : (nameof(own.Link), own.Link);
-        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } taken)
-            throw new ClusterStartException(taken);
+        var nodeOptions = _node.State.Options.Node;
+        var (key, address) =
+            nodeOptions.Bind.Length > 0
+                ? (nameof(nodeOptions.Bind), nodeOptions.Bind)
+                : (nameof(nodeOptions.Link), nodeOptions.Link);
+        if (_node.State.OwnsCluster && NodeLink.FaultOf(key, address) is { } addressError)
+            throw new ClusterStartException(addressError);
     }
 
-    private bool IsOfTheStop(Exception cause) =>
+    private bool IsCausedByStop(Exception cause) =>
         cause is OperationCanceledException && _lifetime?.ApplicationStopping.IsCancellationRequested == true;
 
     private Task StopNodeAsync() => _node?.Stages.StopAsync() ?? Task.CompletedTask;

@@ -5,14 +5,21 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Adds work that is queued, and spread over the nodes.</summary>
+/// <summary>Registers kinds of job. Jobs are queued in the database and distributed over the nodes.</summary>
 public static class JobExtensions
 {
-    /// <summary>Lets this node run jobs of a kind; <see cref="IJobs"/> and <c>Cluster:Schedules</c> queue them.</summary>
-    /// <typeparam name="T">The work; its constructor gets services of the program.</typeparam>
+    /// <summary>
+    /// Lets this node run jobs of a kind; <see cref="IJobs"/> and <c>Cluster:Schedules</c> queue them.
+    /// </summary>
+    /// <typeparam name="T">The job's implementation. Its constructor gets services of the application.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
-    /// <param name="kind">1 to 64 letters, digits, '-', '_' or '.'; null: of the type, as <c>export-room</c> of <c>ExportRoom</c>.</param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <param name="kind">
+    /// The kind's name: 1 to 64 letters, digits, '-', '_' or '.'. If null, it is derived from the type, so
+    /// <c>ExportRoom</c> becomes <c>export-room</c>.
+    /// </param>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
     /// <exception cref="ClusterStartException">The name is invalid or already in use.</exception>
     public static AkkaConfigurationBuilder WithJob<T>(this AkkaConfigurationBuilder akka, string? kind = null)
         where T : class, IJob

@@ -5,21 +5,27 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Imported files as a starting node takes them: over the program's defaults, and under the section.</summary>
+/// <summary>
+/// Reads the configuration files of other products when a node starts. Their settings override the application's
+/// defaults, and are overridden by the <c>Cluster</c> section.
+/// </summary>
 internal static class NodeImport
 {
-    /// <exception cref="ClusterStartException">A file cannot be used, or does not know this node.</exception>
+    /// <summary>Reads the files that <c>Cluster:Import</c> names, and identifies this node among their hosts.</summary>
+    /// <exception cref="ClusterStartException">A file cannot be used, or does not list this node.</exception>
     public static Imported Read(ClusterOptions defaults, IConfigurationSection section)
     {
         var files = defaults.Import;
-        _ = ClusterOptionsBinder.Bind(files, section.GetSection(nameof(defaults.Import))); // Its faults are told with all others.
+
+        // Binding errors are ignored here, because they are reported when the whole section is bound.
+        _ = ClusterOptionsBinder.Bind(files, section.GetSection(nameof(defaults.Import)));
         var imported = Imported.Of([
             .. new[] { files.CamIni, files.LoadBalanceXml, files.FactoryXml }
                 .Where(path => path.Length > 0)
                 .Select(ForeignFile.Read),
         ]);
-        if ((section["Node:Name"]?.Trim() ?? imported.Node) is { } said)
-            imported.BeNode(said);
+        if ((section["Node:Name"]?.Trim() ?? imported.Node) is { } nodeName)
+            imported.BeNode(nodeName);
         else if (imported.Hosts is [var only])
             imported.BeNode(only.Name);
         else if (imported.Hosts.Count > 0)
@@ -27,18 +33,22 @@ internal static class NodeImport
         return imported;
     }
 
-    /// <summary>What the files ask for, and all settings together do not give.</summary>
+    /// <summary>
+    /// Returns an error for each requirement of the imported files that the combined settings do not meet.
+    /// </summary>
     public static IEnumerable<string> Faults(Imported imported, ClusterOptions options)
     {
         if (imported.HasSeveralMachines && options.Store.Postgres.Length == 0)
-            yield return $"Cluster:Store:Postgres is missing: the imported hosts ({options.Hosts}) are several machines, which cannot share a file. Give the connection string of a database that all reach.";
-        if (imported.FolderFault(options.Backup.Folder) is { } fault)
-            yield return fault;
+            yield return $"Cluster:Store:Postgres is missing: the imported hosts ({options.Hosts}) "
+                + "are several machines, which cannot share a file. "
+                + "Give the connection string of a database that all reach.";
+        if (imported.FolderFault(options.Backup.Folder) is { } error)
+            yield return error;
     }
 
     private static IEnumerable<string> OwnAddresses() =>
         NetworkInterface
             .GetAllNetworkInterfaces()
-            .SelectMany(n => n.GetIPProperties().UnicastAddresses)
-            .Select(a => $"{a.Address}");
+            .SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
+            .Select(unicast => $"{unicast.Address}");
 }

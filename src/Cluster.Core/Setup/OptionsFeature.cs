@@ -9,17 +9,20 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Holds the bound options, and logs at the start what became of the settings.</summary>
+/// <summary>
+/// Holds the bound options. At startup it logs the ignored and imported settings, warns of misspelled keys, and
+/// announces the node's listen URL if no client URL is configured.
+/// </summary>
 /// <param name="node">The node's state.</param>
-/// <param name="options">Without faults.</param>
-/// <param name="section">The path of their section.</param>
-/// <param name="doubts">The node's warnings about settings, which it adds to.</param>
-internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section, List<string> doubts)
+/// <param name="options">The validated options.</param>
+/// <param name="section">The path of the options' configuration section.</param>
+/// <param name="warnings">The node's list of warnings about settings, to which this feature adds.</param>
+internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section, List<string> warnings)
     : NodeFeature
 {
     public ClusterOptions Options { get; } = options;
 
-    /// <summary>Keys of the former engine that mean nothing here.</summary>
+    /// <summary>The configured keys of the classic engine that have no effect in this one.</summary>
     public ImmutableArray<string> Ignored { get; init; } = [];
 
     public IReadOnlyList<ImportedKey> Imported { get; init; } = [];
@@ -32,7 +35,7 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
             context.Log.Imported(OneLine.Of(key.Key), key.Became.Length > 0 ? key.Became : "nothing", key.Why);
         if (context.Services.GetService<IConfiguration>() is not { } configuration)
             return;
-        doubts.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
+        warnings.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
         if (Options.Node is not { Clients: "", DisableLan: false } || context.Services.GetService<IChatFront>() is null)
             return;
         var linkHost = node.OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null;

@@ -7,14 +7,15 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Fits a node to what Aspire, Kubernetes and similar platforms expect of a program (docs/aspire.md).</summary>
+/// <summary>Adapts a node to the conventions of Aspire, Kubernetes and similar platforms. See docs/aspire.md.</summary>
 public static class PlatformExtensions
 {
     private const string Name = "actorcluster";
 
     /// <summary>
-    /// As <see cref="ClusterNodeExtensions.WithClusterNode"/> with the section <c>Cluster</c>, but with two other defaults: each process
-    /// has a name of its own, and the database is the connection string <c>actorcluster</c>, of PostgreSQL or SQLite.
+    /// Works like <see cref="ClusterNodeExtensions.WithClusterNode"/> with the section <c>Cluster</c>, but with two
+    /// different defaults: each process gets a unique node name, and the database is the PostgreSQL or SQLite
+    /// connection string <c>actorcluster</c>.
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="configuration">The application's whole configuration.</param>
@@ -37,15 +38,15 @@ public static class PlatformExtensions
             .GetSection("Store")
             .GetChildren()
             .Any(setting => !string.IsNullOrWhiteSpace(setting.Value));
-        return ClusterNodeExtensions.AddNode(akka, section, Begin, Complete);
+        return ClusterNodeExtensions.AddNode(akka, section, SetDefaults, SetDatabase);
 
-        void Begin(ClusterOptions options)
+        void SetDefaults(ClusterOptions options)
         {
             options.Node.Name = ReplicaName.OfThisMachine;
             defaults?.Invoke(options);
         }
 
-        void Complete(ClusterOptions options)
+        void SetDatabase(ClusterOptions options)
         {
             if (hasStore)
                 return;
@@ -61,8 +62,8 @@ public static class PlatformExtensions
     }
 
     /// <summary>
-    /// Adds the check <c>actorcluster</c> with the tag <c>ready</c>. It is unhealthy, with the reason, while clients must not be sent
-    /// to this node, and degraded while the node drains.
+    /// Adds the check <c>actorcluster</c> with the tag <c>ready</c>. It is unhealthy, with the reason, while clients
+    /// must not be sent to this node, and degraded while the node drains.
     /// </summary>
     public static IHealthChecksBuilder AddClusterNode(this IHealthChecksBuilder checks)
     {

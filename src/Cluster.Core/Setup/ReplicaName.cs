@@ -2,18 +2,26 @@ using System.Security.Cryptography;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Names for the processes of a program that all have the same settings.</summary>
+/// <summary>Generates unique node names for replicas, which are processes that all have the same settings.</summary>
 internal static class ReplicaName
 {
     private const int MachineCharactersMax = 55;
 
-    /// <summary>A node that rejoins keeps its name.</summary>
+    /// <summary>The random suffix of this process. It is static, so that a node that rejoins keeps its name.</summary>
     private static readonly string s_suffix = RandomNumberGenerator.GetHexString(8, lowercase: true);
 
-    public static string OfThisMachine =>
-        $"{string.Concat(Environment.MachineName.Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-').Take(MachineCharactersMax))}-*".TrimStart(
-            '-'
-        );
+    /// <summary>
+    /// The default name pattern: the machine's name without invalid characters, followed by <c>-*</c>.
+    /// </summary>
+    public static string OfThisMachine
+    {
+        get
+        {
+            var valid = Environment.MachineName.Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
+            return $"{string.Concat(valid.Take(MachineCharactersMax))}-*".TrimStart('-');
+        }
+    }
 
+    /// <summary>Replaces a trailing <c>*</c> in a node name with the random suffix of this process.</summary>
     public static string Of(string setting) => setting.EndsWith('*') ? setting[..^1] + s_suffix : setting;
 }

@@ -6,27 +6,34 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Turns the exceptions of Kestrel and of the configuration's sources into one line for the operator.</summary>
-/// <remarks>The type of an exception does not tell whose it is, since an application throws the same types. Its stack trace does.</remarks>
+/// <summary>
+/// Converts the startup exceptions of Kestrel and of configuration sources into a one-line message for the operator.
+/// </summary>
+/// <remarks>
+/// The source of an exception is found from its stack trace, because an application may throw the same exception types.
+/// </remarks>
 internal static partial class StartFailure
 {
-    /// <summary>The cause and its fix; null for any other exception, such as one of the application.</summary>
+    /// <summary>
+    /// Returns the cause and its fix; null for any other exception, such as one from the application.
+    /// </summary>
     public static string? Describe(Exception cause)
     {
         if (ThrowerOf(cause) is not { } thrower)
             return null;
         var assembly = thrower.Assembly.GetName().Name ?? "";
         if (assembly.StartsWith("Microsoft.Extensions.Configuration", StringComparison.Ordinal))
-            return OfConfiguration(cause);
+            return DescribeConfigurationError(cause);
         if (cause is DirectoryNotFoundException && assembly == "Microsoft.Extensions.FileProviders.Physical")
-            return $"The folder {cause.Message} does not exist. Create it, or correct the setting that names it, such as --contentRoot.";
+            return $"The folder {cause.Message} does not exist. "
+                + "Create it, or correct the setting that names it, such as --contentRoot.";
         var isKestrel =
             assembly.StartsWith("Microsoft.AspNetCore.Server.Kestrel", StringComparison.Ordinal)
             || thrower.FullName == "Microsoft.AspNetCore.Http.BindingAddress";
-        return isKestrel ? OfKestrel(cause) : null;
+        return isKestrel ? DescribeKestrelError(cause) : null;
     }
 
-    /// <summary>The innermost caller outside the base class library.</summary>
+    /// <summary>Returns the type of the innermost stack frame outside the base class library.</summary>
     private static Type? ThrowerOf(Exception cause) =>
         new StackTrace(cause)
             .GetFrames()
@@ -35,22 +42,22 @@ internal static partial class StartFailure
                 type?.Assembly.GetName().Name?.StartsWith("System.", StringComparison.Ordinal) == false
             );
 
-    private static string? OfConfiguration(Exception cause)
+    private static string? DescribeConfigurationError(Exception cause)
     {
         if (
             cause
             is not (InvalidDataException or FormatException or FileNotFoundException or DirectoryNotFoundException)
         )
             return null;
-        var where =
-            cause.GetBaseException() is JsonException { LineNumber: { } line } json
-                ? $" Line {line + 1}: {json.Message.Split(" LineNumber:")[0]}"
-            : cause.InnerException is { } inner ? $" {inner.Message}"
-            : "";
-        return QuotedInput().Replace($"{cause.Message}{where} Correct the settings.", "…").ReplaceLineEndings(" ");
+        var detail = "";
+        if (cause.GetBaseException() is JsonException { LineNumber: { } line } json)
+            detail = $" Line {line + 1}: {json.Message.Split(" LineNumber:")[0]}";
+        else if (cause.InnerException is { } inner)
+            detail = $" {inner.Message}";
+        return QuotedInput().Replace($"{cause.Message}{detail} Correct the settings.", "…").ReplaceLineEndings(" ");
     }
 
-    private static string? OfKestrel(Exception cause)
+    private static string? DescribeKestrelError(Exception cause)
     {
         var message = cause.Message.ReplaceLineEndings(" ").TrimEnd('.');
         return cause switch
@@ -58,17 +65,20 @@ internal static partial class StartFailure
             FileNotFoundException
             or DirectoryNotFoundException
             or UnauthorizedAccessException
-            or CryptographicException =>
-                $"The node cannot start: {message}. Check the files that its settings name, such as those in Kestrel:Certificates.",
-            IOException or SocketException =>
-                $"The node cannot listen for clients: {message}. Give --urls another address, or stop what listens there.",
+            or CryptographicException => $"The node cannot start: {message}. "
+                + "Check the files that its settings name, such as those in Kestrel:Certificates.",
+            IOException or SocketException => $"The node cannot listen for clients: {message}. "
+                + "Give --urls another address, or stop what listens there.",
             FormatException or InvalidOperationException and not ObjectDisposedException =>
                 $"The web server cannot start: {message}. Correct --urls, or the settings in Kestrel.",
             _ => null,
         };
     }
 
-    /// <summary>Where the parsers of JSON, INI files and the command line quote their input, which may hold a password.</summary>
+    /// <summary>
+    /// Matches the input that the JSON, INI and command-line parsers quote in their errors. It is removed because it
+    /// may contain a password.
+    /// </summary>
     [GeneratedRegex(
         @"(?<=Line \d+: ').*(?=' is an invalid JSON literal)|(?<=line format: ').*(?=')|(?<=switch '[^=']*=).*(?=')",
         RegexOptions.Singleline

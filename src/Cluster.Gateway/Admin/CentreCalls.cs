@@ -13,10 +13,14 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Views and actions over HTTP: 200; 400 it cannot be asked so; 409 it was not done; 503 nobody can tell now.</summary>
+/// <summary>Serves the control centre's views and actions over HTTP.</summary>
+/// <remarks>
+/// The status is 200 for success, 400 for an invalid request, 409 if an action was not carried out, and 503 if the
+/// result cannot be determined now.
+/// </remarks>
 internal static class CentreCalls
 {
-    /// <summary>A job's input at its longest, with each character escaped.</summary>
+    /// <summary>The body size limit, which allows for the longest job input with every character escaped.</summary>
     private const int BodyBytesMax = 400_000;
 
     public static Task LinksAsync(HttpContext context)
@@ -28,32 +32,36 @@ internal static class CentreCalls
         return SendAsync(context, StatusCodes.Status200OK, new() { ["links"] = listed });
     }
 
-    public static Task ViewAsync(HttpContext context, IOperator cluster) => TryAsync(context, async name =>
+    public static Task ViewAsync(HttpContext context, IOperator cluster) => HandleErrorsAsync(context, async name =>
         {
-            var asked = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+            var arguments = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
             await SendAsync(
                     context,
                     StatusCodes.Status200OK,
-                    await cluster.ViewAsync(name, asked).ConfigureAwait(false)
+                    await cluster.ViewAsync(name, arguments).ConfigureAwait(false)
                 )
                 .ConfigureAwait(false);
         });
 
-    public static Task ActAsync(HttpContext context, IOperator cluster, string who) =>
+    public static Task ActAsync(HttpContext context, IOperator cluster, string caller) =>
         !context.Request.HasJsonContentType()
             ? AnswerAsync(
                 context,
                 StatusCodes.Status415UnsupportedMediaType,
                 new Outcome(false, "Send the body as application/json.")
             )
-            : TryAsync(context, async name =>
+            : HandleErrorsAsync(context, async name =>
             {
                 var body = await OperatorRoute
                     .ReadAsync(context, OperatorJson.Default.DictionaryStringJsonElement, BodyBytesMax)
                     .ConfigureAwait(false)
-                    ?? throw new ArgumentException($"Send an object of JSON, {BodyBytesMax} bytes at most.");
+                    ?? throw new ArgumentException($"Send a JSON object of {BodyBytesMax} bytes at most.");
                 var outcome = await cluster
-                    .ActAsync(who, name, new Asked(body.ToDictionary(field => field.Key, field => TextOf(field.Value))))
+                    .ActAsync(
+                        caller,
+                        name,
+                        new Asked(body.ToDictionary(field => field.Key, field => TextOf(field.Value)))
+                    )
                     .ConfigureAwait(false);
                 await AnswerAsync(
                         context,
@@ -63,15 +71,18 @@ internal static class CentreCalls
                     .ConfigureAwait(false);
             });
 
-    /// <summary>A user's data as a ZIP file. If it fails half-way, the connection is broken off.</summary>
-    public static Task ExportAsync(HttpContext context, string who) => TryAsync(context, async _ =>
+    /// <summary>
+    /// Streams a user's data as a ZIP file. If the export fails after the response has started, the connection is
+    /// aborted.
+    /// </summary>
+    public static Task ExportAsync(HttpContext context, string caller) => HandleErrorsAsync(context, async _ =>
         {
-            var asked = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
-            var user = ChatNames.User(asked.Needed("of"));
+            var arguments = new Asked(context.Request.Query.ToDictionary(q => q.Key, q => (string?)q.Value));
+            var user = ChatNames.User(arguments.Needed("of"));
             var users = context.RequestServices.GetRequiredService<UserDataClient>();
-            if (asked["check"] == "true")
+            if (arguments["check"] == "true")
             {
-                // A page cannot read the answer to a download, so it asks first.
+                // A page cannot read the error response of a download, so it checks first.
                 await users.RequireKnownAsync(user, context.RequestAborted).ConfigureAwait(false);
                 await AnswerAsync(context, StatusCodes.Status200OK, new Outcome(true, $"{user} can be exported."))
                     .ConfigureAwait(false);
@@ -80,23 +91,29 @@ internal static class CentreCalls
 
             CentreFiles.Begin(context, "application/zip");
             context.Response.ContentType = "application/zip";
-            context.Response.Headers["X-Accel-Buffering"] = "no"; // It may send only a few bytes for minutes.
+            // Disable proxy buffering, because the export may send only a few bytes for minutes.
+            context.Response.Headers["X-Accel-Buffering"] = "no";
             var attachment = new ContentDispositionHeaderValue("attachment");
             attachment.SetHttpFileName($"export-{user}.zip");
             context.Response.GetTypedHeaders().ContentDisposition = attachment;
             await users
-                .ExportAsync(who, user, context.Response.BodyWriter.AsStream(leaveOpen: true), context.RequestAborted)
+                .ExportAsync(
+                    caller,
+                    user,
+                    context.Response.BodyWriter.AsStream(leaveOpen: true),
+                    context.RequestAborted
+                )
                 .ConfigureAwait(false);
         });
 
     public static Task AnswerAsync(HttpContext context, int status, Outcome outcome) =>
         SendAsync(context, status, new() { ["done"] = outcome.Done, ["reason"] = outcome.Reason });
 
-    public static Task SendAsync(HttpContext context, int status, JsonObject answer)
+    public static Task SendAsync(HttpContext context, int status, JsonObject body)
     {
         context.Response.StatusCode = status;
         CentreFiles.Begin(context, "application/json");
-        return context.Response.WriteAsync(answer.ToJsonString());
+        return context.Response.WriteAsync(body.ToJsonString());
     }
 
     private static string? TextOf(JsonElement value)
@@ -107,11 +124,14 @@ internal static class CentreCalls
         }
         catch (InvalidOperationException)
         {
-            throw new ArgumentException("The body has a value that is no text; send UTF-8.");
+            throw new ArgumentException("The body contains invalid text; send UTF-8.");
         }
     }
 
-    private static async Task TryAsync(HttpContext context, Func<string, Task> serve)
+    /// <summary>
+    /// Calls a handler with the route's <c>name</c> value, and converts expected exceptions to error responses.
+    /// </summary>
+    private static async Task HandleErrorsAsync(HttpContext context, Func<string, Task> serve)
     {
         try
         {
@@ -120,13 +140,13 @@ internal static class CentreCalls
         catch (UnknownUserException unknown)
         {
             context.Response.Headers.Remove(HeaderNames.ContentDisposition);
-            var answer = new JsonObject
+            var body = new JsonObject
             {
                 ["done"] = false,
                 ["code"] = UnknownUserException.Code,
                 ["reason"] = unknown.Message,
             };
-            await SendAsync(context, StatusCodes.Status400BadRequest, answer).ConfigureAwait(false);
+            await SendAsync(context, StatusCodes.Status400BadRequest, body).ConfigureAwait(false);
         }
         catch (Exception cause)
             when (!context.Response.HasStarted

@@ -7,48 +7,55 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Lets in admins and the tool, so many at a time, and tells everybody else why not.</summary>
+/// <summary>
+/// Authorizes requests to the control centre, and limits how many run concurrently. It admits users who satisfy the
+/// admin policy, and the command-line tool with a valid <see cref="ToolToken"/>.
+/// </summary>
 internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOperator> cluster)
 {
-    private const int AtOnceMax = 64;
+    private const int ConcurrentMax = 64;
 
-    private readonly SemaphoreSlim _places = new(AtOnceMax);
+    private readonly SemaphoreSlim _slots = new(ConcurrentMax);
 
-    /// <param name="serve">Gets who it is, as the audit log names him.</param>
+    /// <summary>Wraps a handler in the authorization check and the concurrency limit.</summary>
+    /// <param name="serve">The handler. It receives the caller's description for the audit log.</param>
     public RequestDelegate Guard(Func<HttpContext, string, Task> serve) =>
         async context =>
         {
-            var (who, status, refusal) = await WhoAsync(context).ConfigureAwait(false);
+            var (caller, status, reason) = await AuthorizeAsync(context).ConfigureAwait(false);
             if (
-                who is null
+                caller is null
                 && context.Request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
             )
             {
-                await RefusePersonAsync(context, status, refusal).ConfigureAwait(false);
+                await RejectBrowserAsync(context, status, reason).ConfigureAwait(false);
                 return;
             }
-            if (who is null || !_places.Wait(0, CancellationToken.None))
+            if (caller is null || !_slots.Wait(0, CancellationToken.None))
             {
-                if (who is not null)
-                    (status, refusal) = (
-                        StatusCodes.Status503ServiceUnavailable,
-                        $"{AtOnceMax} pages and calls are open at this node; ask later, or another node."
-                    );
-                await CentreCalls.AnswerAsync(context, status, new Outcome(false, refusal)).ConfigureAwait(false);
+                if (caller is not null)
+                {
+                    status = StatusCodes.Status503ServiceUnavailable;
+                    reason = $"{ConcurrentMax} pages and calls are open at this node; try later, or try another node.";
+                }
+
+                await CentreCalls.AnswerAsync(context, status, new Outcome(false, reason)).ConfigureAwait(false);
                 return;
             }
             try
             {
-                await serve(context, OperatorRoute.Who(context, who)).ConfigureAwait(false);
+                await serve(context, OperatorRoute.Who(context, caller)).ConfigureAwait(false);
             }
             finally
             {
-                _places.Release();
+                _slots.Release();
             }
         };
 
-    /// <summary>Somebody in a browser is sent to the application's sign-in, where it has one.</summary>
-    private static async Task RefusePersonAsync(HttpContext context, int status, string refusal)
+    /// <summary>
+    /// Rejects a browser's page request. An anonymous user is sent to the application's sign-in, if it has one.
+    /// </summary>
+    private static async Task RejectBrowserAsync(HttpContext context, int status, string reason)
     {
         context.Response.StatusCode = status;
         if (
@@ -60,12 +67,17 @@ internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOp
         if (context.Response.HasStarted)
             return;
         CentreFiles.Begin(context, "text/plain");
-        await context.Response.WriteAsync(refusal).ConfigureAwait(false);
+        await context.Response.WriteAsync(reason).ConfigureAwait(false);
     }
 
-    private async Task<(string? Who, int Status, string Refusal)> WhoAsync(HttpContext context)
+    /// <summary>
+    /// Returns the name of an authorized caller. Otherwise the name is null, and the status and reason describe the
+    /// rejection.
+    /// </summary>
+    private async Task<(string? Caller, int Status, string Reason)> AuthorizeAsync(HttpContext context)
     {
-        var (request, services) = (context.Request, context.RequestServices);
+        var request = context.Request;
+        var services = context.RequestServices;
         if (
             request.Headers.Origin.ToString() is { Length: > 0 } origin
             && !(
@@ -76,19 +88,19 @@ internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOp
             return (
                 null,
                 StatusCodes.Status403Forbidden,
-                "Pages of another origin may not ask this. A proxy must pass on the header Host."
+                "Pages of another origin may not send this request. A proxy must pass on the header Host."
             );
         if (request.Headers.Authorization.ToString().Split(' ') is [ToolToken.Scheme, var token])
         {
-            var (user, refusal) = tokens()
+            var (user, reason) = tokens()
                 .Check(
                     token,
                     cluster().ClusterId,
                     (services.GetService<TimeProvider>() ?? TimeProvider.System).GetUtcNow()
                 );
-            return (user is null ? null : $"tool of {user}", StatusCodes.Status401Unauthorized, refusal);
+            return (user is null ? null : $"tool of {user}", StatusCodes.Status401Unauthorized, reason);
         }
-        var admins = await services
+        var adminPolicy = await services
             .GetRequiredService<IAuthorizationPolicyProvider>()
             .GetPolicyAsync(policy)
             .ConfigureAwait(false)
@@ -96,11 +108,11 @@ internal sealed class CentreDoor(string policy, Func<ToolToken> tokens, Func<IOp
                 $"MapClusterCentre names the policy '{policy}', which the application does not have."
             );
         var evaluator = services.GetRequiredService<IPolicyEvaluator>();
-        var signedIn = await evaluator.AuthenticateAsync(admins, context).ConfigureAwait(false);
-        if ((await evaluator.AuthorizeAsync(admins, signedIn, context, context).ConfigureAwait(false)).Succeeded)
+        var signedIn = await evaluator.AuthenticateAsync(adminPolicy, context).ConfigureAwait(false);
+        if ((await evaluator.AuthorizeAsync(adminPolicy, signedIn, context, context).ConfigureAwait(false)).Succeeded)
             return (OperatorRoute.UserOf(context), 0, "");
         return signedIn.Succeeded
-            ? (null, StatusCodes.Status403Forbidden, "This is for admins, and you are none.")
+            ? (null, StatusCodes.Status403Forbidden, "This is for admins, and you are not an admin.")
             : (
                 null,
                 StatusCodes.Status401Unauthorized,

@@ -4,49 +4,55 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>Pushes the overview as server-sent events. However many pages are open, the store is read once a second.</summary>
+/// <summary>
+/// Pushes the cluster overview to the control centre as server-sent events. The database is read once a second, however
+/// many pages are open. An unchanged overview is sent as <c>null</c>.
+/// </summary>
 internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stopping)
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The page connects again, and shows again that it may.</summary>
-    private static readonly TimeSpan OpenFor = TimeSpan.FromMinutes(1);
+    /// <summary>The lifetime of a stream. The page then reconnects, and so is authorized again.</summary>
+    private static readonly TimeSpan s_streamLifetime = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
     private Task<string>? _latest;
-    private long _askedAt;
+    private long _requestedAt;
 
     public async Task SendAsync(HttpContext context)
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        over.CancelAfter(OpenFor);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
+        ended.CancelAfter(s_streamLifetime);
         CentreFiles.Begin(context, "text/event-stream");
         context.Response.Headers["X-Accel-Buffering"] = "no";
         try
         {
-            for (var sent = ""; ; await Task.Delay(Every, over.Token).ConfigureAwait(false))
+            for (var lastSent = ""; ; await Task.Delay(s_interval, ended.Token).ConfigureAwait(false))
             {
-                var now = await Latest().WaitAsync(over.Token).ConfigureAwait(false);
+                var overview = await GetOverviewAsync().WaitAsync(ended.Token).ConfigureAwait(false);
                 await context
-                    .Response.WriteAsync($"retry: 500\ndata: {(now == sent ? "null" : now)}\n\n", over.Token)
+                    .Response.WriteAsync(
+                        $"retry: 500\ndata: {(overview == lastSent ? "null" : overview)}\n\n",
+                        ended.Token
+                    )
                     .ConfigureAwait(false);
-                await context.Response.Body.FlushAsync(over.Token).ConfigureAwait(false);
-                sent = now;
+                await context.Response.Body.FlushAsync(ended.Token).ConfigureAwait(false);
+                lastSent = overview;
             }
         }
         catch (OperationCanceledException)
         {
-            // Its time is over, or one of both ends has gone.
+            // The stream's lifetime has elapsed, the client has disconnected, or the node is stopping.
         }
     }
 
-    private Task<string> Latest()
+    private Task<string> GetOverviewAsync()
     {
         lock (_lock)
         {
-            if (_latest is not null && (!_latest.IsCompleted || Stopwatch.GetElapsedTime(_askedAt) < Every))
+            if (_latest is not null && (!_latest.IsCompleted || Stopwatch.GetElapsedTime(_requestedAt) < s_interval))
                 return _latest;
-            _askedAt = Stopwatch.GetTimestamp();
+            _requestedAt = Stopwatch.GetTimestamp();
             return _latest = Task.Run(async () =>
                 (await cluster().ViewAsync("overview", Asked.Nothing).ConfigureAwait(false)).ToJsonString()
             );

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway.Centre;
 
-/// <summary>The page, out of this assembly. Browsers are told to load nothing else for it, to make no HTML of any text, and to show it in no frame.</summary>
+/// <summary>Serves the control centre's page and assets from this assembly's embedded resources.</summary>
 internal static class CentreFiles
 {
     public static readonly string[] Parts =
@@ -23,7 +23,9 @@ internal static class CentreFiles
     {
         if (!context.Request.Path.Value!.EndsWith('/'))
             return SendAsync(context, "centre.html");
-        context.Response.Redirect($"../cluster{context.Request.QueryString}"); // Its addresses are relative.
+
+        // The page uses relative URLs, which a trailing slash would break.
+        context.Response.Redirect($"../cluster{context.Request.QueryString}");
         return Task.CompletedTask;
     }
 
@@ -42,15 +44,18 @@ internal static class CentreFiles
         await file.CopyToAsync(context.Response.Body).ConfigureAwait(false);
     }
 
+    /// <summary>
+    /// Sets the content type and the security headers. They forbid caching, loading from other origins, turning strings
+    /// into HTML, and showing the page in a frame.
+    /// </summary>
     public static void Begin(HttpContext context, string type)
     {
         var headers = context.Response.Headers;
-        (headers.ContentType, headers.CacheControl, headers.XContentTypeOptions) = (
-            $"{type}; charset=utf-8",
-            "no-store",
-            "nosniff"
-        );
+        headers.ContentType = $"{type}; charset=utf-8";
+        headers.CacheControl = "no-store";
+        headers.XContentTypeOptions = "nosniff";
         headers.ContentSecurityPolicy =
-            "default-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+            "default-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'; "
+            + "require-trusted-types-for 'script'";
     }
 }

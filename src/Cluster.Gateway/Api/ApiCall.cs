@@ -17,7 +17,9 @@ internal sealed class ApiCall : UserCall
 
     public ApiInput Input { get; }
 
-    /// <summary>Checks who asks and from where, and turns failures into problem details.</summary>
+    /// <summary>
+    /// Checks the caller's origin and credentials, runs the handler, and converts failures to problem details.
+    /// </summary>
     public static async Task ServeAsync(HttpContext context, ClusterGateway gateway, Func<ApiCall, Task> handle)
     {
         context.Response.Headers.CacheControl = "no-store";
@@ -33,11 +35,11 @@ internal sealed class ApiCall : UserCall
         }
     }
 
-    /// <summary>A command that has no fields but the route's room.</summary>
+    /// <summary>Creates a command that has no fields except the room in the route.</summary>
     public ClientFrame.Command Bare(string name) =>
         new(1, name, Input.Address, Text: null, Prev: 0, After: -1, Limit: -1, Users: []);
 
-    /// <summary>The key of the route's room, for a request that only reads.</summary>
+    /// <summary>Returns the key of the room in the route, resolved as for a read-only request.</summary>
     public async Task<string> RoomAsync() => (await ResolveAsync(Bare("history")).ConfigureAwait(false)).Room!;
 
     public Task ReplyAsync(Action<Utf8JsonWriter> fields)

@@ -5,12 +5,15 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The routes of the HTTP API that change something. They take the commands of the client protocol.</summary>
+/// <summary>
+/// The handlers of the HTTP API routes that change state. They execute the commands of the client protocol.
+/// </summary>
 internal sealed class ApiCommands
 {
     private readonly RoomChanges _changes = new();
 
-    /// <param name="name">The command.</param>
+    /// <summary>Creates the route handler for a command.</summary>
+    /// <param name="name">The command's name in the client protocol.</param>
     /// <param name="fromPath">Adds the fields that are part of the route.</param>
     public Func<ApiCall, Task> Of(
         string name,
@@ -21,22 +24,25 @@ internal sealed class ApiCommands
             var isSchedule = name == "create" && ConferenceKey.Is(call.Input.Address!);
             var sent = await call.Input.CommandAsync(isSchedule ? "schedule" : name).ConfigureAwait(false);
             if (fromPath is not null)
-                sent = Agreed(sent, fromPath(call.Input, sent));
+                sent = EnsureConsistent(sent, fromPath(call.Input, sent));
             var binding = CommandBindings.Find(sent.Name)!;
             if (binding.Check(sent) is { } incomplete)
                 throw new ApiProblem(incomplete);
             var (command, room) = await call.ResolveAsync(sent).ConfigureAwait(false);
             if (binding is RoomBinding change)
             {
-                var key = call.Context.Request.Headers.TryGetValue("Idempotency-Key", out var header)
+                var idempotencyKey = call.Context.Request.Headers.TryGetValue("Idempotency-Key", out var header)
                     ? header.ToString()
                     : null;
-                var what = change.CommandOf(call.Caller.User, command);
-                // A conference drops a participant who joined over a connection once that is gone, and a request is none.
-                if (what is JoinCommand join)
-                    what = join with { IsAttended = false };
-                var reply = await _changes.ExecuteAsync(call, room!, command.Room!, what, key).ConfigureAwait(false);
-                await call.ReplyAsync(w => w.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
+                var roomCommand = change.CommandOf(call.Caller.User, command);
+                // A conference drops an attended participant when their connection closes, and an HTTP request has no
+                // lasting connection.
+                if (roomCommand is JoinCommand join)
+                    roomCommand = join with { IsAttended = false };
+                var reply = await _changes
+                    .ExecuteAsync(call, room!, command.Room!, roomCommand, idempotencyKey)
+                    .ConfigureAwait(false);
+                await call.ReplyAsync(json => json.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
                 return;
             }
             await call.AskAsync((Request<Nothing>)((QueryBinding)binding).RequestOf(room, command))
@@ -57,16 +63,18 @@ internal sealed class ApiCommands
         await call.ReplyAsync(UserCall.ValueOf(fields)).ConfigureAwait(false);
     }
 
-    /// <summary>The command with the fields of its route, unless its body says otherwise.</summary>
-    private static ClientFrame.Command Agreed(ClientFrame.Command body, ClientFrame.Command routed)
+    /// <summary>Returns the command with the fields from its route, or throws if the body contradicts them.</summary>
+    private static ClientFrame.Command EnsureConsistent(ClientFrame.Command body, ClientFrame.Command routed)
     {
-        var field =
-            body.Fields.Seq > 0 && routed.Fields.Seq > 0 && body.Fields.Seq != routed.Fields.Seq ? "seq"
-            : body.Fields.IsOff && !routed.Fields.IsOff ? "off"
-            : body.Text is { Length: > 0 } && body.Text != routed.Text ? "text"
-            : null;
-        return field is null
+        string? conflictingField = null;
+        if (body.Fields.Seq > 0 && routed.Fields.Seq > 0 && body.Fields.Seq != routed.Fields.Seq)
+            conflictingField = "seq";
+        else if (body.Fields.IsOff && !routed.Fields.IsOff)
+            conflictingField = "off";
+        else if (body.Text is { Length: > 0 } && body.Text != routed.Text)
+            conflictingField = "text";
+        return conflictingField is null
             ? routed
-            : throw ApiProblem.Invalid($"{field} in the body contradicts the method or the path.");
+            : throw ApiProblem.Invalid($"{conflictingField} in the body contradicts the method or the path.");
     }
 }

@@ -11,7 +11,10 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads the path, query and body of a request. Each call throws <see cref="ApiProblem"/> for what cannot be read.</summary>
+/// <summary>
+/// Reads the path, query and body of an HTTP API request. Each member throws <see cref="ApiProblem"/> for invalid
+/// input.
+/// </summary>
 internal sealed class ApiInput(HttpRequest request)
 {
     private static readonly UTF8Encoding s_strictUtf8 = new(
@@ -19,7 +22,9 @@ internal sealed class ApiInput(HttpRequest request)
         throwOnInvalidBytes: true
     );
 
-    /// <summary>The room as a client of the protocol names it; null on a route without one.</summary>
+    /// <summary>
+    /// The room's address, as <see cref="ClientFrame.AddressOf"/> would return it; null on a route without a room.
+    /// </summary>
     public string? Address =>
         request.RouteValues["kind"] is not string kind
             ? null
@@ -31,25 +36,33 @@ internal sealed class ApiInput(HttpRequest request)
                 ("conferences", var name) => ConferenceKey.Of(name),
                 _ => throw new ApiProblem(
                     "NotFound",
-                    "There is no such route. A room's begins with rooms, private, direct or conferences."
+                    "There is no such route. The route of a room begins with rooms, private, direct or conferences."
                 ),
             };
 
     public long Seq => NumberOf("seq", Segment("seq"));
 
-    /// <summary>The value of <c>next</c> in the page before; empty for the first page.</summary>
-    public string Cursor =>
-        Text("cursor") is not { Length: > 0 } cursor ? ""
-        : Base64Url.IsValid(cursor)
-        && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)) is var text
-        && !text.Contains('\0', StringComparison.Ordinal)
-            ? text
-        : throw ApiProblem.Invalid("cursor is not the value of next in an earlier page.");
+    /// <summary>
+    /// The decoded <c>cursor</c> parameter, which is the <c>next</c> value of the previous page; empty for the first
+    /// page.
+    /// </summary>
+    public string Cursor
+    {
+        get
+        {
+            if (Text("cursor") is not { Length: > 0 } cursor)
+                return "";
+            var text = Base64Url.IsValid(cursor) ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)) : null;
+            if (text is null || text.Contains('\0', StringComparison.Ordinal))
+                throw ApiProblem.Invalid("cursor is not the value of next in an earlier page.");
+            return text;
+        }
+    }
 
     public static long NumberOf(string name, string text) =>
         long.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw ApiProblem.Invalid($"{name} is no whole number of 0 or more.");
+            : throw ApiProblem.Invalid($"{name} must be an integer of 0 or more.");
 
     public string? Text(string name) =>
         request.Query[name].Distinct().ToList() switch
@@ -69,40 +82,53 @@ internal sealed class ApiInput(HttpRequest request)
             _ => throw ApiProblem.Invalid($"{name} is true or false."),
         };
 
-    /// <summary>In milliseconds since 1970, from that number or from ISO 8601. A time without a zone is UTC.</summary>
-    public long? Time(string name) =>
-        Text(name)?.Trim() is not { Length: > 0 } text ? null
-        : text.All(char.IsAsciiDigit) ? Milliseconds(name, NumberOf(name, text))
-        : text is [_, _, _, _, '-', ..]
-        && DateTimeOffset.TryParse(
-            Plus(text),
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal,
-            out var time
+    /// <summary>
+    /// Reads a time, given in milliseconds since 1970 or in ISO 8601, as milliseconds since 1970. A time without a zone
+    /// is UTC. Returns null if the parameter is absent.
+    /// </summary>
+    public long? Time(string name)
+    {
+        if (Text(name)?.Trim() is not { Length: > 0 } text)
+            return null;
+        if (text.All(char.IsAsciiDigit))
+            return ValidateMilliseconds(name, NumberOf(name, text));
+        var startsWithYear = text is [_, _, _, _, '-', ..];
+        if (
+            startsWithYear
+            && DateTimeOffset.TryParse(
+                RestorePlusSign(text),
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AssumeUniversal,
+                out var time
+            )
         )
-            ? time.ToUnixTimeMilliseconds()
-        : throw ApiProblem.Invalid(
-            $"{name} is no time; give one like 2027-01-31T09:00:00Z, or milliseconds since 1970."
+            return time.ToUnixTimeMilliseconds();
+        throw ApiProblem.Invalid(
+            $"{name} is not a time; give one like 2027-01-31T09:00:00Z, or milliseconds since 1970."
         );
+    }
 
     public ImmutableArray<string> List(string name) => [.. request.Query[name].OfType<string>()];
 
-    /// <summary>Routing leaves %2F encoded but decodes %25, so only the request line tells a slash from a name with "%2F" in it.</summary>
+    /// <summary>
+    /// Returns a fully decoded route value. Routing leaves %2F encoded but decodes %25, so only the raw request target
+    /// distinguishes a slash from a literal "%2F" in a name.
+    /// </summary>
     public string Segment(string name)
     {
         var value = (string)request.RouteValues[name]!;
         if (!value.Contains("%2F", StringComparison.OrdinalIgnoreCase))
             return value;
-        var sent = request
+        var rawSegments = request
             .HttpContext.Features.GetRequiredFeature<IHttpRequestFeature>()
             .RawTarget.Split('?')[0]
             .Split('/');
-        var routed = request.Path.Value!.Split('/');
-        var fromEnd = routed.Length - Array.IndexOf(routed, value);
-        return fromEnd <= sent.Length ? Uri.UnescapeDataString(sent[^fromEnd]) : value;
+        var routedSegments = request.Path.Value!.Split('/');
+        var fromEnd = routedSegments.Length - Array.IndexOf(routedSegments, value);
+        return fromEnd <= rawSegments.Length ? Uri.UnescapeDataString(rawSegments[^fromEnd]) : value;
     }
 
-    /// <summary>A command with the fields of the body, which must be a JSON object or empty.</summary>
+    /// <summary>Parses a command from the request's body, which must be a JSON object or empty.</summary>
     public async Task<ClientFrame.Command> CommandAsync(string name)
     {
         var body = await ReadBodyAsync().ConfigureAwait(false);
@@ -111,35 +137,35 @@ internal sealed class ApiInput(HttpRequest request)
         {
             using var document = JsonDocument.Parse(body, new JsonDocumentOptions { MaxDepth = ClientFrame.DepthMax });
             if (document.RootElement.ValueKind != JsonValueKind.Object)
-                throw ApiProblem.Invalid("The body is no JSON object.");
+                throw ApiProblem.Invalid("The body is not a JSON object.");
             RejectFieldsInQuery(name, document.RootElement);
             frame = ClientFrame.Parse(document.RootElement, name, Address);
         }
-        catch (JsonException fault)
+        catch (JsonException cause)
         {
             frame = ClientFrame.TooDeep(body, id: 1)
                 ?? throw ApiProblem.Invalid(
-                    $"The body is not JSON at line {fault.LineNumber + 1}, byte {fault.BytePositionInLine + 1}."
+                    $"The body is not JSON at line {cause.LineNumber + 1}, byte {cause.BytePositionInLine + 1}."
                 );
         }
         catch (InvalidOperationException)
         {
-            throw ApiProblem.Invalid(
-                "The body has half of a surrogate pair, which is no text; split text only between characters."
-            );
+            throw ApiProblem.Invalid("The body contains half of a surrogate pair; split text only between characters.");
         }
         return frame is ClientFrame.BadCommand bad
             ? throw new ApiProblem(bad.Code, bad.Why)
             : (ClientFrame.Command)frame;
     }
 
-    private static long Milliseconds(string name, long number) =>
-        Mistakes.OfTime(name, number) is { } why
-            ? throw ApiProblem.Invalid($"{why} A time like 2027-01-31T09:00:00Z works too.")
+    private static long ValidateMilliseconds(string name, long number) =>
+        Mistakes.OfTime(name, number) is { } mistake
+            ? throw ApiProblem.Invalid($"{mistake} A time like 2027-01-31T09:00:00Z works too.")
             : number;
 
-    /// <summary>A zone's plus sign that was not escaped arrives as a space.</summary>
-    private static string Plus(string time) =>
+    /// <summary>
+    /// Restores the plus sign of a time zone offset, which arrives as a space if the client did not escape it.
+    /// </summary>
+    private static string RestorePlusSign(string time) =>
         time.Contains('T', StringComparison.Ordinal) ? time.Replace(' ', '+') : time;
 
     private void RejectFieldsInQuery(string command, JsonElement body)
@@ -153,7 +179,9 @@ internal sealed class ApiInput(HttpRequest request)
         }
     }
 
-    /// <summary>As UTF-8, from the encoding that a byte order mark or the header names.</summary>
+    /// <summary>
+    /// Reads the body and converts it to UTF-8 from the encoding that its byte order mark or Content-Type names.
+    /// </summary>
     private async Task<byte[]> ReadBodyAsync()
     {
         using var bytes = new MemoryStream();
@@ -168,7 +196,7 @@ internal sealed class ApiInput(HttpRequest request)
             if (bytes.Length > GatewayLimits.FrameBytes)
                 throw new ApiProblem("BodyTooLarge", $"A body has at most {GatewayLimits.FrameBytes} bytes.");
         }
-        // A form of another site can post without asking first, but cannot name this type.
+        // This prevents CSRF: a form on another site can post without a preflight, but not with this content type.
         if ((bytes.Length > 0 || HttpMethods.IsPost(request.Method)) && !request.HasJsonContentType())
             throw new ApiProblem("NotJson", "Send the header Content-Type: application/json.");
         if (bytes.Length == 0)
@@ -176,10 +204,14 @@ internal sealed class ApiInput(HttpRequest request)
         bytes.Position = 0;
         try
         {
-            var named = request.GetTypedHeaders().ContentType?.Charset.Value?.Trim('"');
+            var charsetName = request.GetTypedHeaders().ContentType?.Charset.Value?.Trim('"');
             var charset =
-                named is not null && !named.StartsWith("utf8", StringComparison.OrdinalIgnoreCase)
-                    ? Encoding.GetEncoding(named, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback)
+                charsetName is not null && !charsetName.StartsWith("utf8", StringComparison.OrdinalIgnoreCase)
+                    ? Encoding.GetEncoding(
+                        charsetName,
+                        EncoderFallback.ExceptionFallback,
+                        DecoderFallback.ExceptionFallback
+                    )
                     : s_strictUtf8;
             using var reader = new StreamReader(bytes, charset, detectEncodingFromByteOrderMarks: true);
             return Encoding.UTF8.GetBytes(await reader.ReadToEndAsync().ConfigureAwait(false));

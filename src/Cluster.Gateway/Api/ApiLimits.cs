@@ -1,34 +1,40 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Bounds the requests that are under way on this node, for each user and for all. Thread-safe.</summary>
+/// <summary>
+/// Limits the concurrent HTTP API requests and hub commands on this node, per user and in total. Thread-safe.
+/// </summary>
 internal sealed class ApiLimits
 {
     private readonly Places _requests = new(GatewayLimits.Unanswered, 4_096);
 
-    /// <summary>A search reads many rows, through the connections that rooms need too.</summary>
+    /// <summary>
+    /// The lower limit for searches, which read many rows over the database connections that rooms also need.
+    /// </summary>
     private readonly Places _searches = new(2, 16);
 
-    /// <summary>Streams count as connections instead.</summary>
-    public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle) =>
-        pattern.EndsWith("/events", StringComparison.Ordinal)
-            ? handle
-            : call =>
-                WithinAsync(call.Caller.User, isSearch: pattern.Split('/')[^1] is "search" or "directory", () =>
-                    handle(call)
-                );
+    /// <summary>
+    /// Wraps a route's handler in the limit. Event streams are exempt, because they count as connections.
+    /// </summary>
+    public Func<ApiCall, Task> Around(string pattern, Func<ApiCall, Task> handle)
+    {
+        if (pattern.EndsWith("/events", StringComparison.Ordinal))
+            return handle;
+        var isSearch = pattern.Split('/')[^1] is "search" or "directory";
+        return call => WithinAsync(call.Caller.User, isSearch, () => handle(call));
+    }
 
     public async Task WithinAsync(string user, bool isSearch, Func<Task> handle)
     {
-        var places = isSearch ? _searches : _requests;
-        if (!places.TryEnter(user))
-            throw ApiProblem.Later("Busy", "Too many such requests are under way; wait for their answers first.");
+        var limiter = isSearch ? _searches : _requests;
+        if (!limiter.TryEnter(user))
+            throw ApiProblem.Later("Busy", "Too many such requests are in progress; wait for their responses first.");
         try
         {
             await handle().ConfigureAwait(false);
         }
         finally
         {
-            places.Leave(user);
+            limiter.Leave(user);
         }
     }
 }

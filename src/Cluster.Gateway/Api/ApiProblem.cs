@@ -6,8 +6,11 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Ends a <see cref="UserCall"/>; in the HTTP API with problem details (RFC 9457).</summary>
-/// <param name="rejection">Its code is that of the client protocol.</param>
+/// <summary>
+/// The exception that ends a <see cref="UserCall"/> with a rejection. The HTTP API reports it as problem details (RFC
+/// 9457).
+/// </summary>
+/// <param name="rejection">The rejection, with an error code of the client protocol.</param>
 internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Message)
 {
     public ApiProblem(string code, string message)
@@ -45,7 +48,9 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
 
     public static ApiProblem Invalid(string message) => new(Rejection.BadCommand, message);
 
-    /// <summary>Null for an exception that is a bug.</summary>
+    /// <summary>
+    /// Converts an exception to a problem. Returns null if the exception is unexpected and indicates a bug.
+    /// </summary>
     public static ApiProblem? Of(Exception cause) =>
         cause switch
         {
@@ -62,6 +67,7 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
             },
         };
 
+    /// <summary>Creates a problem that tells the client to retry after one second.</summary>
     public static ApiProblem Later(string code, string message) =>
         new(new Rejection(code, message) { RetryAfterMs = 1_000 });
 
@@ -78,17 +84,17 @@ internal sealed class ApiProblem(Rejection rejection) : Exception(rejection.Mess
         }
         await response
             .Body.WriteAsync(
-                ServerFrames.Write(w =>
+                ServerFrames.Write(json =>
                 {
-                    w.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
-                    w.WriteNumber("status", Status);
-                    w.WriteString("detail", rejection.Message);
-                    w.WriteString("code", rejection.Code);
-                    w.WriteBoolean("retry", rejection.RetryAfterMs is not null);
+                    json.WriteString("title", ReasonPhrases.GetReasonPhrase(Status));
+                    json.WriteNumber("status", Status);
+                    json.WriteString("detail", rejection.Message);
+                    json.WriteString("code", rejection.Code);
+                    json.WriteBoolean("retry", rejection.RetryAfterMs is not null);
                     if (rejection.RetryAfterMs is { } delay)
-                        w.WriteNumber("afterMs", delay);
+                        json.WriteNumber("afterMs", delay);
                     if (rejection.Starts is { } starts)
-                        w.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
+                        json.WriteNumber("starts", starts.ToUnixTimeMilliseconds());
                 })
             )
             .ConfigureAwait(false);

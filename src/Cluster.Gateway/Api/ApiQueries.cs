@@ -9,35 +9,40 @@ using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The routes of the HTTP API that read. A page that is not the last has <c>next</c>, to be sent back as <c>cursor</c>.</summary>
+/// <summary>
+/// The handlers of the read-only HTTP API routes. Every page except the last has a <c>next</c> value, which the client
+/// sends back as <c>cursor</c>.
+/// </summary>
 internal static class ApiQueries
 {
     private const int DefaultLimit = 50;
 
     public static async Task OwnRoomsAsync(ApiCall call)
     {
-        var (cursor, limit) = (call.Input.Cursor, LimitOf(call));
+        var cursor = call.Input.Cursor;
+        var limit = LimitOf(call);
         if (Rejections.UnlessLimit(limit, GatewayLimits.ListMax, "A list of rooms") is { } invalid)
             throw new ApiProblem(invalid);
-        List<OwnRoom> own = [];
+        List<OwnRoom> ownRooms = [];
         for (var skip = 0L; skip < OwnRooms.SearchedMax; )
         {
-            var some = await call.AskAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
-            own.AddRange(some.Rooms);
-            skip = some.Next > 0 ? some.Next : long.MaxValue;
+            var batch = await call.AskAsync(new OwnRoomsRequest(skip)).ConfigureAwait(false);
+            ownRooms.AddRange(batch.Rooms);
+            skip = batch.Next > 0 ? batch.Next : long.MaxValue;
         }
 
-        // By key, because the order of activity changes between two pages.
-        var rest = own.DistinctBy(room => room.Room)
+        // Page by room key, because the order by activity can change between two pages.
+        var rest = ownRooms
+            .DistinctBy(room => room.Room)
             .Where(room => string.CompareOrdinal(room.Room, cursor) > 0)
             .OrderBy(room => room.Room, StringComparer.Ordinal)
             .ToList();
         var page = rest.Take((int)limit).ToList();
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                RoomFrames.WriteOwn(w, page, call.Caller.User);
+                RoomFrames.WriteOwn(json, page, call.Caller.User);
                 if (page.Count < rest.Count)
-                    WriteNext(w, page[^1].Room);
+                    WriteNext(json, page[^1].Room);
             })
             .ConfigureAwait(false);
     }
@@ -46,19 +51,19 @@ internal static class ApiQueries
     {
         var (rooms, next) = await call.AskAsync(new AllRoomsRequest(call.Input.Cursor, LimitOf(call)))
             .ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                w.WriteStartArray("rooms");
+                json.WriteStartArray("rooms");
                 foreach (var room in rooms)
                 {
-                    w.WriteStartObject();
-                    WriteAnyAddress(w, room.Room);
-                    RoomFrames.WriteInfo(w, room);
-                    w.WriteEndObject();
+                    json.WriteStartObject();
+                    WriteAnyAddress(json, room.Room);
+                    RoomFrames.WriteInfo(json, room);
+                    json.WriteEndObject();
                 }
-                w.WriteEndArray();
+                json.WriteEndArray();
                 if (next.Length > 0)
-                    WriteNext(w, next);
+                    WriteNext(json, next);
             })
             .ConfigureAwait(false);
     }
@@ -69,12 +74,12 @@ internal static class ApiQueries
         if (ConferenceKey.Is(room))
         {
             var (state, status) = await call.AskAsync(new ConferenceStateRequest(room)).ConfigureAwait(false);
-            await call.ReplyAsync(w => ConferenceFrames.WriteState(w, state, status, call.Caller.User))
+            await call.ReplyAsync(json => ConferenceFrames.WriteState(json, state, status, call.Caller.User))
                 .ConfigureAwait(false);
             return;
         }
         var info = await call.AskAsync(new RoomInfoRequest(room)).ConfigureAwait(false);
-        await call.ReplyAsync(w => RoomFrames.WriteInfo(w, info ?? new RoomInfo(room))).ConfigureAwait(false);
+        await call.ReplyAsync(json => RoomFrames.WriteInfo(json, info ?? new RoomInfo(room))).ConfigureAwait(false);
     }
 
     public static async Task DirectoryAsync(ApiCall call)
@@ -83,11 +88,11 @@ internal static class ApiQueries
                 new DirectoryRequest(call.Input.Text("text") ?? "", call.Input.Cursor, LimitOf(call))
             )
             .ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                RoomFrames.WriteListed(w, page.Rooms);
+                RoomFrames.WriteListed(json, page.Rooms);
                 if (page.Next.Length > 0)
-                    WriteNext(w, page.Next);
+                    WriteNext(json, page.Next);
             })
             .ConfigureAwait(false);
     }
@@ -95,7 +100,7 @@ internal static class ApiQueries
     public static async Task BlockedAsync(ApiCall call)
     {
         var users = await call.AskAsync(new BlockedUsersRequest()).ConfigureAwait(false);
-        await call.ReplyAsync(w => UserFrames.WriteBlocked(w, users)).ConfigureAwait(false);
+        await call.ReplyAsync(json => UserFrames.WriteBlocked(json, users)).ConfigureAwait(false);
     }
 
     public static async Task MembersAsync(ApiCall call, bool invited)
@@ -105,16 +110,19 @@ internal static class ApiQueries
                 new MembersRequest(room, call.Input.Cursor, LimitOf(call)) { Invited = invited }
             )
             .ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                RoomFrames.WriteMembers(w, members);
+                RoomFrames.WriteMembers(json, members);
                 if (members.Count == LimitOf(call))
-                    WriteNext(w, members[^1].User);
+                    WriteNext(json, members[^1].User);
             })
             .ConfigureAwait(false);
     }
 
-    /// <summary>Backwards from the newest event or from <c>before</c>, or with <c>after</c> forwards. The cursor keeps the direction.</summary>
+    /// <summary>
+    /// Pages backwards from the newest event or from <c>before</c>, or forwards from <c>after</c>. A forward cursor
+    /// starts with "&gt;".
+    /// </summary>
     public static async Task HistoryAsync(ApiCall call)
     {
         var (from, isBackwards) = call.Input.Cursor switch
@@ -135,11 +143,11 @@ internal static class ApiQueries
             OnlyMessages = call.Input.Flag("onlyMessages"),
         };
         var page = await call.AskAsync(request).ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                HistoryFrames.Write(w, page);
+                HistoryFrames.Write(json, page);
                 if (page.Next > 0)
-                    WriteNext(w, $"{(isBackwards ? "" : ">")}{page.Next}");
+                    WriteNext(json, $"{(isBackwards ? "" : ">")}{page.Next}");
             })
             .ConfigureAwait(false);
     }
@@ -147,7 +155,7 @@ internal static class ApiQueries
     public static async Task SearchAsync(ApiCall call)
     {
         var room = call.Input.Address is null ? null : await call.RoomAsync().ConfigureAwait(false);
-        var (named, _) = await call.ResolveAsync(
+        var (resolved, _) = await call.ResolveAsync(
                 call.Bare("search") with
                 {
                     Room = null,
@@ -157,7 +165,7 @@ internal static class ApiQueries
             .ConfigureAwait(false);
         var query = new MessageQuery(call.Input.Text("text") ?? "")
         {
-            Author = named.Fields.Author,
+            Author = resolved.Fields.Author,
             ReplyTo = call.Input.Number("reply") ?? 0,
             Since = call.Input.Time("since") ?? 0,
             Until = call.Input.Time("until") ?? long.MaxValue,
@@ -174,37 +182,37 @@ internal static class ApiQueries
 
     public static async Task PresenceAsync(ApiCall call)
     {
-        var (asked, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") })
+        var (resolved, _) = await call.ResolveAsync(call.Bare("presence") with { Users = call.Input.List("users") })
             .ConfigureAwait(false);
-        var people = await call.AskAsync(new PresenceQuery(asked.Users) { Unknown = asked.Unknown.Length })
+        var presences = await call.AskAsync(new PresenceQuery(resolved.Users) { Unknown = resolved.Unknown.Length })
             .ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                UserFrames.WritePeople(w, people);
-                UserFrames.WriteUnknown(w, asked.Unknown);
+                UserFrames.WritePeople(json, presences);
+                UserFrames.WriteUnknown(json, resolved.Unknown);
             })
             .ConfigureAwait(false);
     }
 
     public static async Task UsersAsync(ApiCall call)
     {
-        var (asked, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") })
+        var (resolved, _) = await call.ResolveAsync(call.Bare("users") with { Users = call.Input.List("users") })
             .ConfigureAwait(false);
-        var request = new UsersRequest(asked.Users, call.Input.Text("text"), LimitOf(call))
+        var request = new UsersRequest(resolved.Users, call.Input.Text("text"), LimitOf(call))
         {
-            Unknown = asked.Unknown.Length,
+            Unknown = resolved.Unknown.Length,
         };
         var profiles = await call.AskAsync(request).ConfigureAwait(false);
-        await call.ReplyAsync(w => UserFrames.WriteProfiles(w, profiles)).ConfigureAwait(false);
+        await call.ReplyAsync(json => UserFrames.WriteProfiles(json, profiles)).ConfigureAwait(false);
     }
 
     private static async Task ReplyAsync(ApiCall call, Request<MessagePage> request)
     {
         var page = await call.AskAsync(request).ConfigureAwait(false);
-        await call.ReplyAsync(w =>
+        await call.ReplyAsync(json =>
             {
-                if (RoomFrames.WriteFound(w, page, call.Input.Address, call.Caller.User) is > 0 and var before)
-                    WriteNext(w, $"{before}");
+                if (RoomFrames.WriteFound(json, page, call.Input.Address, call.Caller.User) is > 0 and var before)
+                    WriteNext(json, $"{before}");
             })
             .ConfigureAwait(false);
     }
@@ -216,20 +224,23 @@ internal static class ApiQueries
             ? ApiInput.NumberOf("cursor", cursor)
             : call.Input.Number("before") ?? 0;
 
-    private static void WriteNext(Utf8JsonWriter w, string position) =>
-        w.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
+    private static void WriteNext(Utf8JsonWriter json, string position) =>
+        json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
 
-    /// <summary>The caller need not be one of a conversation's users, so both are named.</summary>
-    private static void WriteAnyAddress(Utf8JsonWriter w, string room)
+    /// <summary>
+    /// Writes a room's address. For a direct conversation it lists both users, because the caller need not be one of
+    /// them.
+    /// </summary>
+    private static void WriteAnyAddress(Utf8JsonWriter json, string room)
     {
         if (RoomKey.KindOf(room) != RoomKind.Direct)
         {
-            ServerFrames.WriteAddress(w, room);
+            ServerFrames.WriteAddress(json, room);
             return;
         }
-        w.WriteStartArray("users");
+        json.WriteStartArray("users");
         foreach (var user in RoomKey.PeopleOf(room))
-            w.WriteStringValue(user);
-        w.WriteEndArray();
+            json.WriteStringValue(user);
+        json.WriteEndArray();
     }
 }

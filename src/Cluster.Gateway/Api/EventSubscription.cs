@@ -4,20 +4,28 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A subscription that its reader pulls, as a sequence of <see cref="StreamEvent"/>.</summary>
+/// <summary>
+/// A room subscription that is read as an asynchronous sequence of <see cref="StreamEvent"/>. Server-sent events and
+/// the hub use it.
+/// </summary>
 internal sealed class EventSubscription(Subscriber subscriber, string key, string room, StreamStart start)
     : RoomSubscription(subscriber, key, room, start)
 {
     private const int ItemsPerRead = 100;
 
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
-    private volatile Rejection? _end;
-    private long _at = start.At;
+    private volatile Rejection? _endReason;
+    private long _lastItemAt = start.At;
 
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
-    /// <summary>A whole stream. It ends after <c>left</c>, or when the database has gone back and the client must resume.</summary>
-    /// <exception cref="ApiProblem">Before the first event: the user may not read the room, or the node cannot serve.</exception>
+    /// <summary>
+    /// Opens a subscription and yields its events. The sequence ends after <c>left</c>, or when the database has
+    /// reverted to an earlier state and the client must resume.
+    /// </summary>
+    /// <exception cref="ApiProblem">
+    /// The user may not read the room, or the node cannot serve. It is thrown before the first event.
+    /// </exception>
     public static async IAsyncEnumerable<StreamEvent> StreamAsync(
         ClusterGateway gateway,
         Subscriber subscriber,
@@ -28,7 +36,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     {
         var start = UserCall.ValueOf(await subscriber.FindStartAsync(key, from).ConfigureAwait(false));
         if (stop.IsCancellationRequested || !gateway.TakesClients)
-            throw ApiProblem.Later("Unavailable", "This node cannot serve now; ask again.");
+            throw ApiProblem.Later("Unavailable", "This node cannot serve now; try again.");
 
         var subscription = new EventSubscription(subscriber, key, RoomFrames.AddressFor(subscriber.User, key), start);
         subscription.Open();
@@ -44,36 +52,36 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
         }
     }
 
-    /// <summary>The events after the cursor, once the subscription is open.</summary>
+    /// <summary>Yields the events after the cursor. The subscription must be open.</summary>
     /// <exception cref="InvalidDataException">A newer release wrote an item.</exception>
     public async IAsyncEnumerable<StreamEvent> EventsAsync([EnumeratorCancellation] CancellationToken stop)
     {
         List<RoomItem> items = [];
-        while (_end is null && !IsOutdated)
+        while (_endReason is null && !IsOutdated)
         {
             stop.ThrowIfCancellationRequested();
             items.Clear();
             var outcome = await ReadAsync(items, ItemsPerRead).AsTask().WaitAsync(stop).ConfigureAwait(false);
-            foreach (var item in items.TakeWhile(_ => _end is null && !IsOutdated))
+            foreach (var item in items.TakeWhile(_ => _endReason is null && !IsOutdated))
             {
                 if (TryHold(item, Now))
                     continue;
-                if (TakeHeld() is { } before)
-                    yield return EventOf(before);
-                _at = item.AtUnixMs;
-                yield return new StreamEvent("item", item.Seq, _at, ServerFrames.Item(Take(item)));
+                if (TakeHeld() is { } pendingDigest)
+                    yield return EventOf(pendingDigest);
+                _lastItemAt = item.AtUnixMs;
+                yield return new StreamEvent("item", item.Seq, _lastItemAt, ServerFrames.Item(Take(item)));
                 if (EndsWith(item))
-                    _end ??= ReasonOf(item.Event);
+                    _endReason ??= ReasonOf(item.Event);
             }
 
-            foreach (var growth in TakeGrowth().TakeWhile(_ => _end is null))
-                yield return new StreamEvent("grow", After, _at, ServerFrames.Grow(growth));
-            if (_end is null && Relay is not null && Now >= Held?.DueAt)
+            foreach (var growth in TakeGrowth().TakeWhile(_ => _endReason is null))
+                yield return new StreamEvent("grow", After, _lastItemAt, ServerFrames.Grow(growth));
+            if (_endReason is null && Relay is not null && Now >= Held?.DueAt)
                 yield return EventOf(TakeHeld()!);
             if (outcome == ReadOutcome.Skipped)
             {
-                _at = 0;
-                yield return StreamEvent.Mark("skip", After, _at);
+                _lastItemAt = 0;
+                yield return StreamEvent.Mark("skip", After, _lastItemAt);
             }
             else if (outcome == ReadOutcome.Unavailable)
             {
@@ -82,7 +90,7 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             else if (items.Count == 0)
             {
                 var dueIn = Held?.DueAt - Now;
-                await using var due = dueIn is null
+                await using var digestTimer = dueIn is null
                     ? null
                     : new Timer(
                         _ => Wake(),
@@ -94,20 +102,24 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
             }
         }
 
-        if (_end is { } reason)
-            yield return StreamEvent.Mark(StreamEvent.Left, Held?.From - 1 ?? After, _at, reason);
+        if (_endReason is { } reason)
+        {
+            // A pending digest was never sent, so the client's position is before it.
+            var lastSentSeq = Held?.From - 1 ?? After;
+            yield return StreamEvent.Mark(StreamEvent.Left, lastSentSeq, _lastItemAt, reason);
+        }
     }
 
-    public override void RoomChanged(RoomRelay relay) => Wake();
+    public override void RoomChanged(RoomRelay fanout) => Wake();
 
     protected override void Wake() => _wakeUps.Writer.TryWrite(true);
 
     protected override void OnEnded(Rejection reason)
     {
-        _end ??= reason;
+        _endReason ??= reason;
         Wake();
     }
 
     private StreamEvent EventOf(AudienceDigest digest) =>
-        new("item", digest.Seq, _at = digest.AtUnixMs, digest.Encode());
+        new("item", digest.Seq, _lastItemAt = digest.AtUnixMs, digest.Encode());
 }

@@ -9,7 +9,10 @@ using Google.Protobuf;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Sends rooms the commands of callers without a session, whose retries are known by an idempotency key. Thread-safe.</summary>
+/// <summary>
+/// Sends room commands for callers without a WebSocket session. Their retries are recognized by an optional idempotency
+/// key. Thread-safe.
+/// </summary>
 internal sealed class RoomChanges
 {
     private const int KeyCharactersMax = 255;
@@ -43,7 +46,10 @@ internal sealed class RoomChanges
         return reply.Refusal == RoomRefusal.None ? reply : throw new ApiProblem(Rejections.Of(reply, address));
     }
 
-    /// <summary>Of all its fields, so that the room tells a retry from another request with the same key.</summary>
+    /// <summary>
+    /// Hashes all fields of a command, so that the room can tell a retry from a different request with the same
+    /// idempotency key. The result is never 0.
+    /// </summary>
     private static uint FingerprintOf(RoomCommand command)
     {
         var codec = RoomCodecs.All.Of(command);
@@ -52,7 +58,10 @@ internal sealed class RoomChanges
             ) | 1;
     }
 
-    /// <summary>Each user has keys of their own. The HTTP header's standard puts the key in quotes, and most clients do not.</summary>
+    /// <summary>
+    /// Derives the command id from the user and the idempotency key, so each user has their own keys. Quotes are
+    /// removed: the header's standard requires them, but most clients omit them.
+    /// </summary>
     private static CommandId IdOf(string user, string sent) =>
         sent.Trim().Trim('"') is { Length: > 0 and <= KeyCharactersMax } key
             ? CommandIds.Of(SHA256.HashData(Encoding.UTF8.GetBytes($"{user}\n{key}")))

@@ -5,14 +5,18 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A room's items as server-sent events. An event's id is the item's sequence number and time, so any node can continue after it.</summary>
+/// <summary>
+/// Streams a room's items as server-sent events. An event's id is the item's sequence number and time, so any node can
+/// continue after it.
+/// </summary>
 internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, string room, CancellationToken stop)
 {
     private readonly HttpResponse _response = call.Context.Response;
 
     public static async Task ServeAsync(ApiCall call)
     {
-        var (gateway, room) = (call.Gateway, await call.RoomAsync().ConfigureAwait(false));
+        var gateway = call.Gateway;
+        var room = await call.RoomAsync().ConfigureAwait(false);
         if (!gateway.TryEnter())
             throw ApiProblem.Later("Full", gateway.Full);
         try
@@ -45,7 +49,7 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
         await using var events = EventSubscription
             .StreamAsync(call.Gateway, subscriber, room, PositionOf(call), ending.Token)
             .GetAsyncEnumerator(ending.Token);
-        // The first step checks the access, so a rejection still gets its status code.
+        // The first MoveNextAsync checks access before the response starts, so a rejection still gets its status code.
         var next = Task.FromResult(await events.MoveNextAsync().ConfigureAwait(false));
         _response.ContentType = "text/event-stream; charset=utf-8";
         _response.Headers["X-Accel-Buffering"] = "no";
@@ -56,28 +60,30 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
             await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
             for (; await PingUntilAsync(next).ConfigureAwait(false); next = events.MoveNextAsync().AsTask())
             {
-                var sent = events.Current;
-                await SendAsync(
-                        $"event: {sent.Name}\nid: {sent.Cursor}\ndata: {Encoding.UTF8.GetString(sent.Json)}\n\n"
-                    )
-                    .ConfigureAwait(false);
+                var current = events.Current;
+                var data = Encoding.UTF8.GetString(current.Json);
+                await SendAsync($"event: {current.Name}\nid: {current.Cursor}\ndata: {data}\n\n").ConfigureAwait(false);
             }
         }
         finally
         {
             call.Gateway.Host.Presence.Disconnected(call.Caller.User);
-            // An enumerator cannot be disposed during a step.
+            // An enumerator cannot be disposed while MoveNextAsync is running.
             await ending.CancelAsync().ConfigureAwait(false);
             await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    /// <summary>A browser that reconnects repeats the URL, so its header comes before the query.</summary>
+    /// <summary>
+    /// Returns the requested start position. The header takes precedence over the query, because a browser reconnects
+    /// with the same URL.
+    /// </summary>
     private static StreamPosition PositionOf(ApiCall call) =>
         call.Context.Request.Headers["Last-Event-ID"].ToString() is { Length: > 0 } id
             ? StreamEvent.Parse("Last-Event-ID", id)
             : new StreamPosition(call.Input.Number("after") ?? StreamPosition.Now);
 
+    /// <summary>Waits for the enumerator's next step, and sends keep-alive comments meanwhile.</summary>
     private async Task<bool> PingUntilAsync(Task<bool> next)
     {
         while (true)
@@ -93,12 +99,12 @@ internal sealed class RoomEventStream(ApiCall call, Subscriber subscriber, strin
 
     private async Task SendAsync(string text)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(GatewayLimits.UnsentFor);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeout.CancelAfter(GatewayLimits.UnsentFor);
         try
         {
-            await _response.WriteAsync(text, limit.Token).ConfigureAwait(false);
-            await _response.Body.FlushAsync(limit.Token).ConfigureAwait(false);
+            await _response.WriteAsync(text, timeout.Token).ConfigureAwait(false);
+            await _response.Body.FlushAsync(timeout.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException cause)
         {

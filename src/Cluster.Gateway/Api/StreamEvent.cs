@@ -2,33 +2,40 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>An event of a stream, as server-sent events and the hub frame it.</summary>
+/// <summary>One event of a room's stream, as it is sent by server-sent events and by the hub.</summary>
 /// <param name="Name"><c>ready</c>, <c>rewind</c>, <c>skip</c>, <c>item</c>, <c>grow</c> or <c>left</c>.</param>
 /// <param name="Seq">The sequence number after which the stream continues.</param>
-/// <param name="At">The time of that item, by which a node notices that the database has gone back; 0 if unknown.</param>
-/// <param name="Json">Has no line break: the writer escapes those in strings, and data is stored without white space.</param>
+/// <param name="At">
+/// The time of that item; 0 if unknown. A node uses it to detect that the database has reverted to an earlier state.
+/// </param>
+/// <param name="Json">
+/// The payload. It has no line break, because the writer escapes those in strings and custom data is stored without
+/// white space.
+/// </param>
 internal sealed record StreamEvent(string Name, long Seq, long At, byte[] Json)
 {
     public const string Left = "left";
 
     public string Cursor => $"{Seq}-{At}";
 
+    /// <summary>Creates an event that carries a position and an optional reason instead of an item.</summary>
     public static StreamEvent Mark(string name, long seq, long at, Rejection? reason = null) =>
         new(
             name,
             seq,
             at,
-            ServerFrames.Write(w =>
+            ServerFrames.Write(json =>
             {
-                w.WriteNumber("after", seq);
+                json.WriteNumber("after", seq);
                 if (reason is null)
                     return;
-                w.WriteString("code", reason.Code);
-                w.WriteString("message", reason.Message);
+                json.WriteString("code", reason.Code);
+                json.WriteString("message", reason.Message);
             })
         );
 
-    /// <param name="name">What the caller calls the cursor.</param>
+    /// <summary>Parses a cursor that a client has sent back.</summary>
+    /// <param name="name">The name of the header or field, for error messages.</param>
     /// <param name="cursor">A value of <see cref="Cursor"/>, or only its sequence number.</param>
     public static StreamPosition Parse(string name, string cursor) =>
         cursor.Split('-', 2) is [var seq, var at]

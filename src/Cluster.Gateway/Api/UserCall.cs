@@ -18,7 +18,9 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
 
     public Caller Caller { get; } = credentials.ToCaller();
 
-    /// <summary>Checks who asks, and from where.</summary>
+    /// <summary>
+    /// Checks the request's origin, the node's readiness and the user's credentials, and returns the credentials.
+    /// </summary>
     public static async Task<Credentials> AdmitAsync(HttpContext context, ClusterGateway gateway)
     {
         var request = context.Request;
@@ -35,7 +37,7 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
         if (!gateway.TakesClients)
             throw ApiProblem.Later(
                 "Unavailable",
-                $"Node {gateway.NodeName} cannot serve now; ask again, or another node."
+                $"Node {gateway.NodeName} cannot serve now; try again, or try another node."
             );
         var credentials = Credentials.Of(context, gateway.Options);
         if (credentials.User is null)
@@ -46,7 +48,7 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
         return credentials;
     }
 
-    /// <summary>The command with the ids of the users that it names, and the key of its room.</summary>
+    /// <summary>Returns the command with user ids in place of names, and the key of its room, if it has one.</summary>
     public async Task<(ClientFrame.Command Command, string? Room)> ResolveAsync(ClientFrame.Command command)
     {
         if (command.Room is not null && _names.KeyOf(command.Room) is null)

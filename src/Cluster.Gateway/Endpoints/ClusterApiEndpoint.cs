@@ -6,14 +6,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The HTTP API.</summary>
+/// <summary>Maps the HTTP API for rooms, messages, users and presence.</summary>
 public static class ClusterApiEndpoint
 {
     private const string Room = "/{kind}/{name}";
 
     /// <summary>
-    /// Maps the HTTP API of docs/http-api.md, and its description at <c>openapi.json</c>. Each request acts as the signed-in user, with
-    /// the same permissions, policy, filters and rate limits as on a WebSocket.
+    /// Maps the HTTP API of docs/http-api.md, and its description at <c>openapi.json</c>. Each request acts as the
+    /// signed-in user, with the same permissions, policy, filters and rate limits as on a WebSocket.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="prefix">The path below which all routes lie. Map nothing else below it.</param>
@@ -45,8 +45,8 @@ public static class ClusterApiEndpoint
     }
 
     /// <summary>
-    /// Opens the API's description in OpenAPI 3.1, as JSON. Its paths are relative to the prefix. ASP.NET Core does not describe these
-    /// routes in the application's own document; a document transformer can add them from here.
+    /// Opens the API's description in OpenAPI 3.1, as JSON. Its paths are relative to the prefix. ASP.NET Core does not
+    /// describe these routes in the application's own document; a document transformer can add them from here.
     /// </summary>
     public static Stream OpenDescription() =>
         typeof(ClusterApiEndpoint).Assembly.GetManifestResourceStream("openapi.json")!;

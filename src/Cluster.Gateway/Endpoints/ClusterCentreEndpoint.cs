@@ -8,42 +8,48 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The control centre, and the routes behind it that the tool uses too. Mapped only where the application asks for it.</summary>
+/// <summary>
+/// Maps the control centre (the admin web page) and its API, which the command-line tool also uses. They are mapped
+/// only if the application asks for them.
+/// </summary>
 public static class ClusterCentreEndpoint
 {
     /// <summary>
-    /// Maps the page <c>/cluster</c> and <c>/cluster/api/*</c> for callers who satisfy the policy or present a token of the
-    /// command-line tool.
+    /// Maps the page <c>/cluster</c> and <c>/cluster/api/*</c> for callers who satisfy the policy or present a token of
+    /// the command-line tool.
     /// </summary>
     /// <param name="endpoints">The application.</param>
-    /// <param name="policy">Name of the authorization policy of your admins.</param>
-    /// <returns>For further conventions, such as a host or rate limits.</returns>
+    /// <param name="policy">The name of the authorization policy that administrators must satisfy.</param>
+    /// <returns>The group of routes, for further conventions such as a required host or rate limits.</returns>
     /// <exception cref="InvalidOperationException">The application has no authorization.</exception>
     public static IEndpointConventionBuilder MapClusterCentre(this IEndpointRouteBuilder endpoints, string policy)
     {
         ArgumentException.ThrowIfNullOrEmpty(policy);
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterCentre));
-        var (clusterOf, nodeOf) = (
-            ClusterEndpoints.LaterOf<IOperator>(endpoints),
-            ClusterEndpoints.LaterOf<IGatewayNode>(endpoints)
-        );
-        var door = new CentreDoor(policy, () => new ToolToken(nodeOf().Secrets), clusterOf);
+        var getOperator = ClusterEndpoints.LaterOf<IOperator>(endpoints);
+        var getNode = ClusterEndpoints.LaterOf<IGatewayNode>(endpoints);
+        var authorization = new CentreDoor(policy, () => new ToolToken(getNode().Secrets), getOperator);
         var feed = new CentreFeed(
-            clusterOf,
+            getOperator,
             endpoints.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
         );
-        var routes = endpoints.MapGroup("/cluster").AllowAnonymous(); // The door asks: the tool has no sign-in of the application's.
-        routes.MapGet("", door.Guard((context, _) => CentreFiles.SendPageAsync(context)));
+
+        // The routes authorize requests themselves, because the tool does not use the application's sign-in.
+        var routes = endpoints.MapGroup("/cluster").AllowAnonymous();
+        routes.MapGet("", authorization.Guard((context, _) => CentreFiles.SendPageAsync(context)));
         foreach (var file in CentreFiles.Parts)
             routes.MapGet(file, context => CentreFiles.SendAsync(context, file));
         routes.MapGet("api/id", context =>
-            CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = clusterOf().ClusterId })
+            CentreCalls.SendAsync(context, StatusCodes.Status200OK, new() { ["cluster"] = getOperator().ClusterId })
         );
-        routes.MapGet("api/live", door.Guard((context, _) => feed.SendAsync(context)));
-        routes.MapGet("api/links", door.Guard((context, _) => CentreCalls.LinksAsync(context)));
-        routes.MapGet("api/export", door.Guard(CentreCalls.ExportAsync));
-        routes.MapGet("api/{name}", door.Guard((context, _) => CentreCalls.ViewAsync(context, clusterOf())));
-        routes.MapPost("api/{name}", door.Guard((context, who) => CentreCalls.ActAsync(context, clusterOf(), who)));
+        routes.MapGet("api/live", authorization.Guard((context, _) => feed.SendAsync(context)));
+        routes.MapGet("api/links", authorization.Guard((context, _) => CentreCalls.LinksAsync(context)));
+        routes.MapGet("api/export", authorization.Guard(CentreCalls.ExportAsync));
+        routes.MapGet("api/{name}", authorization.Guard((context, _) => CentreCalls.ViewAsync(context, getOperator())));
+        routes.MapPost(
+            "api/{name}",
+            authorization.Guard((context, caller) => CentreCalls.ActAsync(context, getOperator(), caller))
+        );
         return routes;
     }
 }

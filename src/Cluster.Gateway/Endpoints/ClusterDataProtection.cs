@@ -8,16 +8,20 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Makes a sign-in valid on every node.</summary>
+/// <summary>
+/// Shares the ASP.NET Core Data Protection keys between nodes, so that a sign-in is valid on every node.
+/// </summary>
 public static class ClusterDataProtection
 {
     /// <summary>
-    /// Keeps the keys of ASP.NET Core Data Protection in the cluster's database, encrypted with <c>Cluster:Secret</c>. Without
-    /// shared keys, a cookie or bearer token of one machine is rejected by the others, and clients cannot fail over.
+    /// Keeps the keys of ASP.NET Core Data Protection in the cluster's database, encrypted with <c>Cluster:Secret</c>.
+    /// Without shared keys, a cookie or bearer token of one machine is rejected by the others, and clients cannot fail
+    /// over.
     /// </summary>
     /// <remarks>
-    /// What earlier keys have protected can no longer be read, so users sign in again. JSON Web Tokens do not need this.
-    /// A key or a revocation of <see cref="IKeyManager"/> is stored or the call throws, and other nodes follow in about a second.
+    /// Data that was protected with earlier keys can no longer be read, so users must sign in again. JSON Web Tokens do
+    /// not need this. A call of <see cref="IKeyManager"/> either stores its key or revocation or throws, and other
+    /// nodes see the change in about a second.
     /// </remarks>
     public static IDataProtectionBuilder PersistKeysToCluster(this IDataProtectionBuilder builder)
     {
@@ -25,13 +29,14 @@ public static class ClusterDataProtection
         builder.Services.AddClusterServices();
         builder
             .Services.AddOptions<KeyManagementOptions>()
-            .Configure<IServiceProvider>((keys, services) => RepositoryOf(services).UseIn(keys));
+            .Configure<IServiceProvider>((keys, services) => CreateRepository(services).UseIn(keys));
         builder
             .Services.AddOptions<DataProtectionOptions>()
             .PostConfigure<IHostEnvironment>(
                 (options, host) =>
                 {
-                    // By default each folder that a server is started in has sign-ins of its own.
+                    // The default discriminator is the content root, so nodes that run in different folders would
+                    // reject each other's cookies.
                     if (
                         options.ApplicationDiscriminator is not { } name
                         || name.TrimEnd('/', '\\') == host.ContentRootPath.TrimEnd('/', '\\')
@@ -43,7 +48,7 @@ public static class ClusterDataProtection
         return builder;
     }
 
-    private static KeyRepository RepositoryOf(IServiceProvider services)
+    private static KeyRepository CreateRepository(IServiceProvider services)
     {
         var box = new Lazy<SecretBox>(
             () =>

@@ -11,35 +11,36 @@ public static class ClusterDrainEndpoint
     private const long SecondsMax = 30 * 24 * 60 * 60;
 
     /// <summary>
-    /// Maps <c>POST /cluster/nodes/{name}/drain</c> with the body <c>{}</c> or <c>{"within":600}</c>, in seconds: the node's
-    /// rooms, presence and conferences go to others. <c>DELETE</c> of the same takes that back.
+    /// Maps <c>POST /cluster/nodes/{name}/drain</c> with the body <c>{}</c> or <c>{"within":600}</c>, in seconds. It
+    /// moves the node's rooms, presence and conferences to other nodes. <c>DELETE</c> on the same path cancels the
+    /// drain.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="policy">
-    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the application's
-    /// default policy.
+    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the
+    /// application's default policy.
     /// </param>
     /// <exception cref="InvalidOperationException">
-    /// The application has no authorization: nobody could be let in, or everybody would be.
+    /// The application has not registered authorization, so the route would admit either all callers or none.
     /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"reason":""}</c>: the drain request is stored in the database. 409 with the same members: it is not,
-    /// and the reason says why. 400: the body is invalid. 415: the body is not <c>application/json</c>, a type that a foreign web
-    /// page cannot send with its visitor's cookies. 401 and 403 come from the application.
+    /// 200 <c>{"done":true,"reason":""}</c>: the drain request is stored in the database. 409 with the same members: it
+    /// is not, and the reason says why. 400: the body is invalid. 415: the body is not <c>application/json</c>, a type
+    /// that a foreign web page cannot send with the user's cookies. 401 and 403 come from the application.
     /// </remarks>
     public static void MapClusterDrain(this IEndpointRouteBuilder endpoints, string? policy = null)
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterDrain));
-        var drainsOf = ClusterEndpoints.LaterOf<IDrains>(endpoints);
+        var getDrains = ClusterEndpoints.LaterOf<IDrains>(endpoints);
         OperatorRoute.For(
             endpoints.MapPost("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
-                DrainAsync(drainsOf(), name, context)
+                DrainAsync(getDrains(), name, context)
             ),
             policy
         );
         OperatorRoute.For(
             endpoints.MapDelete("/cluster/nodes/{name}/drain", (HttpContext context, string name) =>
-                AnswerAsync(context, $"undrain {name}", () => drainsOf().TakeBackAsync(name))
+                RunAuditedAsync(context, $"undrain {name}", () => getDrains().TakeBackAsync(name))
             ),
             policy
         );
@@ -48,34 +49,38 @@ public static class ClusterDrainEndpoint
     private static async Task<IResult> DrainAsync(IDrains drains, string name, HttpContext context)
     {
         if (!context.Request.HasJsonContentType())
-            return Refuse(StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.");
+            return Reject(StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.");
         if (
-            await OperatorRoute.ReadAsync(context, OperatorJson.Default.DrainOrder).ConfigureAwait(false)
-            is not { Within: >= 0 and <= SecondsMax } order
+            await OperatorRoute.ReadAsync(context, OperatorJson.Default.DrainRequestBody).ConfigureAwait(false)
+            is not { Within: >= 0 and <= SecondsMax } body
         )
-            return Refuse(
+            return Reject(
                 StatusCodes.Status400BadRequest,
                 $"Send {{}}, or {{\"within\":SECONDS}} with {SecondsMax} at most, to spread the moves over that time."
             );
-        var within = TimeSpan.FromSeconds(order.Within);
-        return await AnswerAsync(context, $"drain {name} within {within}", () =>
+        var within = TimeSpan.FromSeconds(body.Within);
+        return await RunAuditedAsync(context, $"drain {name} within {within}", () =>
                 drains.DrainAsync(name, within, CancellationToken.None)
             )
             .ConfigureAwait(false);
     }
 
-    private static async Task<IResult> AnswerAsync(HttpContext context, string what, Func<Task<DrainAnswer>> order)
+    private static async Task<IResult> RunAuditedAsync(
+        HttpContext context,
+        string description,
+        Func<Task<DrainAnswer>> action
+    )
     {
-        var answer = await OperatorRoute
-            .AuditedAsync(context, what, order, a => new(a.Done, a.Reason), why => new(false, why))
+        var result = await OperatorRoute
+            .AuditedAsync(context, description, action, a => new(a.Done, a.Reason), reason => new(false, reason))
             .ConfigureAwait(false);
         return Results.Json(
-            answer,
+            result,
             OperatorJson.Default.DrainAnswer,
-            statusCode: answer.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict
+            statusCode: result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict
         );
     }
 
-    private static IResult Refuse(int status, string reason) =>
+    private static IResult Reject(int status, string reason) =>
         Results.Json(new DrainAnswer(false, reason), OperatorJson.Default.DrainAnswer, statusCode: status);
 }

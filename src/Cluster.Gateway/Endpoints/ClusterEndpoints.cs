@@ -31,35 +31,40 @@ public static class ClusterEndpoints
         return services;
     }
 
-    /// <summary>Adds the gateway's services, and says which claims are the user's id and display name.</summary>
+    /// <summary>
+    /// Adds the gateway's services, and configures options such as the claims for the user's id and display name.
+    /// </summary>
     public static IServiceCollection AddClusterGateway(
         this IServiceCollection services,
         Action<ClusterGatewayOptions> configure
     ) => services.AddClusterGateway().Configure(configure);
 
     /// <summary>
-    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files and guests. The user is
-    /// <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
+    /// Maps the WebSocket endpoint of docs/client-protocol.md, and below it the addresses of files and guests. The user
+    /// is <c>HttpContext.User</c>, as <see cref="ClusterGatewayOptions"/> reads it.
     /// </summary>
     /// <remarks>
     /// A connection is closed when its cookie or token expires, or by <see cref="Sessions.IClientSessions"/>.
-    /// A request that is no WebSocket gets 400, one beyond
-    /// <c>Cluster:Limits:Connections</c> 503; each with one line that says why. Web pages, which cannot read that, are told by a
-    /// last frame; so are those of a foreign origin, since a browser sends the user's cookies along with them.
+    /// A request that is not a WebSocket gets 400, and one beyond <c>Cluster:Limits:Connections</c> gets 503, each with
+    /// a one-line reason. Web pages cannot read such a response, so they get the reason in a <c>bye</c> frame. Pages of
+    /// a foreign origin are rejected in the same way, because a browser sends the user's cookies with their requests.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterGateway(this IEndpointRouteBuilder endpoints, string pattern)
     {
-        var gatewayOf = LaterOf<ClusterGateway>(endpoints);
-        // Their addresses say who may use them: what an application asks of its users would keep out pages that another node served.
+        var getGateway = LaterOf<ClusterGateway>(endpoints);
+        // File URLs carry their own authorization. Requiring the application's sign-in would lock out pages that
+        // another node served.
         string[] methods = [HttpMethods.Get, HttpMethods.Head, HttpMethods.Post, HttpMethods.Options];
         endpoints
             .MapMethods($"{pattern.TrimEnd('/')}/files/{{token}}", methods, context =>
-                gatewayOf().Files is { } files
+                getGateway().Files is { } files
                     ? files.ServeAsync(context, (string)context.Request.RouteValues["token"]!)
-                    : RefuseAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")
+                    : RejectAsync(context, StatusCodes.Status404NotFound, "This server keeps no files.")
             )
             .AllowAnonymous();
-        MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1); // A route of the application's own comes first.
+
+        // The order gives precedence to an application's own route with this path.
+        MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1);
         return MapSocket(pattern, isForGuests: false).WithMetadata(HandshakeFilter.Marker);
 
         // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
@@ -70,78 +75,91 @@ public static class ClusterEndpoints
                 endpoints
                     .CreateApplicationBuilder()
                     .UseWebSockets()
-                    .Use(_ => context => AcceptAsync(gatewayOf(), context, isForGuests))
+                    .Use(_ => context => AcceptAsync(getGateway(), context, isForGuests))
                     .Build()
             );
     }
 
     /// <summary>
-    /// Maps <c>/health/live</c> (200 while the process answers) and <c>/health/ready</c> (200 while clients may be sent here;
-    /// else 503 with the reason).
+    /// Maps <c>/health/live</c> (200 while the process responds) and <c>/health/ready</c> (200 while clients may be
+    /// sent here; else 503 with the reason).
     /// </summary>
     /// <remarks>
-    /// For balancers also <c>/CAMServer/healthcheck</c>: <c>{"status":200}</c> while the node is ready, does not drain and is no
-    /// back end. A route of that name of the program's own comes first.
+    /// It also maps <c>/CAMServer/healthcheck</c> for load balancers, which returns <c>{"status":200}</c> while the
+    /// node is ready, is not draining and is not a back end. An application's own route with that path takes
+    /// precedence.
     /// </remarks>
     public static void MapClusterHealth(this IEndpointRouteBuilder endpoints)
     {
-        var nodeOf = LaterOf<IGatewayNode>(endpoints);
+        var getNode = LaterOf<IGatewayNode>(endpoints);
         var routes = endpoints.MapGroup("").ExcludeFromDescription();
         routes.MapGet("/health/live", () =>
             Results.Json(new HealthReport(200, "live"), StatusJson.Default.HealthReport)
         );
         routes.MapGet("/health/ready", () =>
         {
-            var (isReady, reason) = nodeOf().Readiness;
+            var (isReady, reason) = getNode().Readiness;
             var status = isReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
         routes
-            .MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () => (
-                    nodeOf().Readiness is (false, var reason) ? reason
-                    : nodeOf().IsDraining ? "the node drains"
-                    : nodeOf().IsBackEnd ? "the node is a back end"
-                    : null
-                )
-                    is { } why
-                    ? Results.Json(
-                        new HealthReport(503, why),
-                        StatusJson.Default.HealthReport,
-                        statusCode: StatusCodes.Status503ServiceUnavailable
-                    )
-                    : Results.Text("""{"status":200}""", "application/json"))
+            .MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
+                CheckBalancerHealth(getNode())
+            )
             .WithOrder(1);
     }
 
     /// <summary>
-    /// Maps <c>GET /cluster/status</c>, which returns members, modes, shards, the latest decisions, why a join is blocked, and
-    /// why the last incarnation ended.
+    /// Maps <c>GET /cluster/status</c>, which returns members, modes, shards, the latest decisions, why a join is
+    /// blocked, and why the last incarnation ended.
     /// </summary>
     public static IEndpointConventionBuilder MapClusterStatus(this IEndpointRouteBuilder endpoints)
     {
-        var nodeOf = LaterOf<IGatewayNode>(endpoints);
+        var getNode = LaterOf<IGatewayNode>(endpoints);
         return endpoints
-            .MapGet("/cluster/status", () => Results.Json(nodeOf().Status(), StatusJson.Default.ClusterStatus))
+            .MapGet("/cluster/status", () => Results.Json(getNode().Status(), StatusJson.Default.ClusterStatus))
             .ExcludeFromDescription();
     }
 
-    /// <summary>A service that is made when the first request needs it: routes are mapped before the node starts.</summary>
+    /// <summary>
+    /// Returns a function that resolves a service when a request needs it, because routes are mapped before the node
+    /// starts.
+    /// </summary>
     internal static Func<T> LaterOf<T>(IEndpointRouteBuilder endpoints)
         where T : notnull
     {
         var services = endpoints.ServiceProvider;
         if (services.GetService<IServiceProviderIsService>()?.IsService(typeof(T)) == false)
             throw new InvalidOperationException(
-                "These routes need the gateway's services: call services.AddClusterGateway() before the application is built."
+                "These routes need the gateway's services: "
+                    + "call services.AddClusterGateway() before the application is built."
             );
         return services.GetRequiredService<T>;
+    }
+
+    private static IResult CheckBalancerHealth(IGatewayNode node)
+    {
+        if (node.Readiness is (false, var reason))
+            return Unavailable(reason);
+        if (node.IsDraining)
+            return Unavailable("the node drains");
+        if (node.IsBackEnd)
+            return Unavailable("the node is a back end");
+        return Results.Text("""{"status":200}""", "application/json");
+
+        static IResult Unavailable(string message) =>
+            Results.Json(
+                new HealthReport(503, message),
+                StatusJson.Default.HealthReport,
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
     }
 
     private static Task AcceptAsync(ClusterGateway gateway, HttpContext context, bool isForGuests)
     {
         var origin = context.Request.Headers.Origin.ToString();
         if (!context.WebSockets.IsWebSocketRequest)
-            return RefuseAsync(
+            return RejectAsync(
                 context,
                 StatusCodes.Status400BadRequest,
                 "This is a WebSocket endpoint; see docs/client-protocol.md."
@@ -149,14 +167,15 @@ public static class ClusterEndpoints
         if (!gateway.MayConnectFrom(origin, context.Request.Host.Value ?? ""))
         {
             var foreign =
-                $"Pages of {origin} may not connect here; serve them from a node, or add their origin to Cluster:Origins.";
+                $"Pages of {origin} may not connect here; "
+                + "serve them from a node, or add their origin to Cluster:Origins.";
             return HandshakeFilter.SayByeAsync(context, "ForeignOrigin", foreign);
         }
         if (gateway.TryEnter())
             return ServeAsync(gateway, context, isForGuests);
         return origin.Length > 0
             ? HandshakeFilter.SayByeAsync(context, "Full", gateway.Full)
-            : RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
+            : RejectAsync(context, StatusCodes.Status503ServiceUnavailable, gateway.Full);
     }
 
     private static async Task ServeAsync(ClusterGateway gateway, HttpContext context, bool isForGuests)
@@ -173,7 +192,9 @@ public static class ClusterEndpoints
                     }
                 )
                 .ConfigureAwait(false);
-            Activity.Current = null; // Else all that is said in days would be one trace.
+
+            // Otherwise all commands of a connection, which may last for days, would form one trace.
+            Activity.Current = null;
             var credentials = isForGuests
                 ? Guests.CredentialsOf(context.Request.Headers.Authorization.ToString(), gateway.Dispatcher.GuestLinks)
                 : Credentials.Of(context, gateway.Options);
@@ -185,7 +206,7 @@ public static class ClusterEndpoints
         }
     }
 
-    private static Task RefuseAsync(HttpContext context, int status, string reason)
+    private static Task RejectAsync(HttpContext context, int status, string reason)
     {
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/plain; charset=utf-8";

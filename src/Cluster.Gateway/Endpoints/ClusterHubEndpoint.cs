@@ -10,21 +10,23 @@ namespace ActorCluster.Gateway;
 public static class ClusterHubEndpoint
 {
     /// <summary>
-    /// Maps the hub of docs/signalr-rooms.md. Each connection acts as the signed-in user, with the same permissions, policy, filters
-    /// and rate limits as on a WebSocket, and is closed when the sign-in expires.
+    /// Maps the hub of docs/signalr-rooms.md. Each connection acts as the signed-in user, with the same permissions,
+    /// policy, filters and rate limits as on a WebSocket, and is closed when the sign-in expires.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="pattern">The hub's path.</param>
     /// <param name="configure">Changes the transports and their options, as in <c>MapHub</c>.</param>
     /// <returns>The hub's routes, for <c>RequireAuthorization</c> or <c>RequireCors</c>.</returns>
-    /// <exception cref="InvalidOperationException"><c>AddClusterGateway</c> or <c>AddSignalR</c> was not called.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// <c>AddClusterGateway</c> or <c>AddSignalR</c> was not called.
+    /// </exception>
     public static IEndpointConventionBuilder MapClusterHub(
         this IEndpointRouteBuilder endpoints,
         string pattern = "/hubs/rooms",
         Action<HttpConnectionDispatcherOptions>? configure = null
     )
     {
-        var gatewayOf = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
+        var getGateway = ClusterEndpoints.LaterOf<ClusterGateway>(endpoints);
         var hub = endpoints.MapHub<RoomHub>(pattern, options =>
         {
             options.CloseOnAuthenticationExpiration = true;
@@ -32,20 +34,25 @@ public static class ClusterHubEndpoint
         });
         hub.Add(endpoint =>
         {
+            // A request with an id belongs to a connection that has already been negotiated.
             var serve = endpoint.RequestDelegate!;
             endpoint.RequestDelegate = context =>
-                context.Request.Query.ContainsKey("id") ? serve(context) : AdmitAsync(context, gatewayOf(), serve);
+                context.Request.Query.ContainsKey("id") ? serve(context) : AdmitAsync(context, getGateway(), serve);
         });
         return hub;
     }
 
     /// <summary>
-    /// Makes each connection of a signed-in user count in <c>IPresence</c>: <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or
-    /// in <c>AddHubOptions</c> for one hub. It needs <c>AddClusterGateway</c> and <c>WithPresence</c>.
+    /// Makes each connection of a signed-in user count in <c>IPresence</c>:
+    /// <c>AddSignalR(hubs => hubs.AddClusterPresence())</c>, or in <c>AddHubOptions</c> for one hub. It needs
+    /// <c>AddClusterGateway</c> and <c>WithPresence</c>.
     /// </summary>
     public static void AddClusterPresence(this HubOptions options) => options.AddFilter(new PresenceFilter());
 
-    /// <summary>A client takes a failed request as a reason to back off, but a connection that is closed at once as a success.</summary>
+    /// <summary>
+    /// Rejects a new connection at the HTTP level. A client backs off after a failed request, but treats a connection
+    /// that is closed immediately as a success.
+    /// </summary>
     private static async Task AdmitAsync(HttpContext context, ClusterGateway gateway, RequestDelegate serve)
     {
         try

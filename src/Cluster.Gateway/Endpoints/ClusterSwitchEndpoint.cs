@@ -5,33 +5,37 @@ using Microsoft.AspNetCore.Routing;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The route by which an operator moves a controller. Mapped only where the application asks for it.</summary>
+/// <summary>
+/// The route by which an operator moves a controller (a cluster singleton) to another node. It is mapped only if the
+/// application asks for it.
+/// </summary>
 public static class ClusterSwitchEndpoint
 {
-    private const int AtOnceMax = 16;
+    private const int ConcurrentMax = 16;
 
-    /// <summary>What work that does not end takes until the waiting for it does.</summary>
+    /// <summary>The time that a switch waits for a controller whose work does not stop.</summary>
     private const string RetryAfterSeconds = "10";
 
     /// <summary>
     /// Maps <c>POST /cluster/singletons/{name}/switch</c> with the body <c>{"to":"camserver2","term":7}</c>. It moves a
-    /// controller, and responds when the move has completed or has definitely failed. Take the term from <c>singletons</c> in
-    /// <c>/cluster/status</c>: the request ends only that term, so a retry has no effect.
+    /// controller, and responds when the move has completed or has definitely failed. Take the term from
+    /// <c>singletons</c> in <c>/cluster/status</c>: the request ends only that term, so a retry has no effect.
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="policy">
-    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the application's
-    /// default policy.
+    /// The name of the authorization policy that callers must satisfy; null admits any signed-in user, by the
+    /// application's default policy.
     /// </param>
-    /// <returns>For further conventions, such as rate limits.</returns>
+    /// <returns>The route, for further conventions such as rate limits.</returns>
     /// <exception cref="InvalidOperationException">
-    /// The application has no authorization: nobody could be let in, or everybody would be.
+    /// The application has not registered authorization, so the route would admit either all callers or none.
     /// </exception>
     /// <remarks>
-    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: it is there. 409 with the same members: it is not, and the reason says what
-    /// is the case. 404: this program has no controller of that name. 503 with <c>Retry-After</c>: 16 others wait at this node;
-    /// nothing was begun. 400: the body is not as above. 415: it is not <c>application/json</c>, which a foreign web page cannot
-    /// send with its visitor's cookies. 401 and 403 are the application's own.
+    /// 200 <c>{"done":true,"term":8,"reason":""}</c>: the controller runs on the target node. 409 with the same
+    /// members: it does not, and the reason explains why. 404: the application has no controller of that name. 503 with
+    /// <c>Retry-After</c>: 16 other switches are waiting on this node, and nothing was started. 400: the body is
+    /// invalid. 415: the body is not <c>application/json</c>, a type that a foreign web page cannot send with the
+    /// user's cookies. 401 and 403 come from the application.
     /// </remarks>
     public static IEndpointConventionBuilder MapClusterSwitch(
         this IEndpointRouteBuilder endpoints,
@@ -39,41 +43,42 @@ public static class ClusterSwitchEndpoint
     )
     {
         OperatorRoute.RequireAuthorization(endpoints, nameof(MapClusterSwitch));
-        var controllersOf = ClusterEndpoints.LaterOf<IControllers>(endpoints);
-        var places = new SemaphoreSlim(AtOnceMax);
+        var getControllers = ClusterEndpoints.LaterOf<IControllers>(endpoints);
+        var slots = new SemaphoreSlim(ConcurrentMax);
         return OperatorRoute.For(
             endpoints.MapPost("/cluster/singletons/{name}/switch", context =>
-                SwitchAsync(controllersOf(), places, context)
+                SwitchAsync(getControllers(), slots, context)
             ),
             policy
         );
     }
 
-    private static async Task SwitchAsync(IControllers controllers, SemaphoreSlim places, HttpContext context)
+    private static async Task SwitchAsync(IControllers controllers, SemaphoreSlim slots, HttpContext context)
     {
         var name = (string)context.Request.RouteValues["name"]!;
         if (!context.Request.HasJsonContentType())
         {
-            await RefuseAsync(context, StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.")
+            await RejectAsync(context, StatusCodes.Status415UnsupportedMediaType, "Send the body as application/json.")
                 .ConfigureAwait(false);
             return;
         }
         if (
-            await OperatorRoute.ReadAsync(context, OperatorJson.Default.SwitchOrder).ConfigureAwait(false)
+            await OperatorRoute.ReadAsync(context, OperatorJson.Default.SwitchRequestBody).ConfigureAwait(false)
             is not { To: { Length: > 0 } to, Term: { } term }
         )
         {
-            await RefuseAsync(
+            await RejectAsync(
                     context,
                     StatusCodes.Status400BadRequest,
-                    $"Send {{\"to\":\"NODE\",\"term\":N}}, {OperatorRoute.BodyBytesMax} bytes at most: the node that is to run {name}, and its term in 'singletons' of /cluster/status."
+                    $"Send {{\"to\":\"NODE\",\"term\":N}}, {OperatorRoute.BodyBytesMax} bytes at most: "
+                        + $"the node that is to run {name}, and its term in 'singletons' of /cluster/status."
                 )
                 .ConfigureAwait(false);
             return;
         }
         if (controllers.Status.All(s => s.Name != name))
         {
-            await RefuseAsync(
+            await RejectAsync(
                     context,
                     StatusCodes.Status404NotFound,
                     $"This node has no singleton '{name}'; 'singletons' of /cluster/status names those that it has."
@@ -81,19 +86,21 @@ public static class ClusterSwitchEndpoint
                 .ConfigureAwait(false);
             return;
         }
-        if (!places.Wait(0, CancellationToken.None))
+        if (!slots.Wait(0, CancellationToken.None))
         {
             context.Response.Headers.RetryAfter = RetryAfterSeconds;
-            await RefuseAsync(
+            await RejectAsync(
                     context,
                     StatusCodes.Status503ServiceUnavailable,
-                    $"{AtOnceMax} switches wait at this node already; nothing was begun. Ask again in {RetryAfterSeconds} s, or another node."
+                    $"{ConcurrentMax} switches wait at this node already; nothing was begun. "
+                        + $"Try again in {RetryAfterSeconds} s, or try another node."
                 )
                 .ConfigureAwait(false);
             return;
         }
         SwitchResult result;
-        // Not ended with the request: whoever hangs up would leave a switch under way that nobody looks at.
+        // The request's token is not passed on, because a caller who disconnects would leave a running switch
+        // unmonitored.
         Task<SwitchResult> SwitchNowAsync() => controllers.SwitchAsync(name, to, term, CancellationToken.None);
         try
         {
@@ -103,21 +110,21 @@ public static class ClusterSwitchEndpoint
                     $"switch {name} to {to}",
                     SwitchNowAsync,
                     r => new(r.Done, r.Reason),
-                    why => new(false, 0, why)
+                    reason => new(false, 0, reason)
                 )
                 .ConfigureAwait(false);
         }
         finally
         {
-            places.Release();
+            slots.Release();
         }
-        await AnswerAsync(context, result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, result)
+        await RespondAsync(context, result.Done ? StatusCodes.Status200OK : StatusCodes.Status409Conflict, result)
             .ConfigureAwait(false);
     }
 
-    private static Task RefuseAsync(HttpContext context, int status, string reason) =>
-        AnswerAsync(context, status, new SwitchResult(false, 0, reason));
+    private static Task RejectAsync(HttpContext context, int status, string reason) =>
+        RespondAsync(context, status, new SwitchResult(false, 0, reason));
 
-    private static Task AnswerAsync(HttpContext context, int status, SwitchResult result) =>
+    private static Task RespondAsync(HttpContext context, int status, SwitchResult result) =>
         Results.Json(result, OperatorJson.Default.SwitchResult, statusCode: status).ExecuteAsync(context);
 }

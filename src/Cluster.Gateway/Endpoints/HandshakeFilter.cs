@@ -6,12 +6,13 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Runs around the application's whole pipeline. It hands a browser's access token to the authentication, and tells a browser that was
-/// turned away why, since a page cannot read the status of a WebSocket request.
+/// Wraps the application's whole pipeline for WebSocket requests. It passes a browser's access token to the
+/// authentication middleware. It also sends the reason for a rejection in a frame, because a page cannot read the
+/// status code of a WebSocket request.
 /// </summary>
 internal sealed class HandshakeFilter : IStartupFilter
 {
-    /// <summary>The metadata of the gateway's endpoint.</summary>
+    /// <summary>The metadata that identifies the gateway's endpoint.</summary>
     public static readonly GatewayEndpoint Marker = new();
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
@@ -30,7 +31,7 @@ internal sealed class HandshakeFilter : IStartupFilter
             next(app);
         };
 
-    /// <summary>Accepts the connection only to say why it is refused.</summary>
+    /// <summary>Accepts the WebSocket only to send the reason for its rejection, and closes it.</summary>
     public static async Task SayByeAsync(HttpContext context, string code, string reason)
     {
         using var socket = await context.WebSockets.AcceptWebSocketAsync(ProtocolOf(context)).ConfigureAwait(false);
@@ -54,7 +55,8 @@ internal sealed class HandshakeFilter : IStartupFilter
     {
         if (!context.WebSockets.IsWebSocketRequest)
             return Task.CompletedTask;
-        // Such a node may be unable to check a valid token, and a client that is told NoUser tries no other one.
+        // A node that is not serving may be unable to check a valid token, and a client that gets NoUser does not try
+        // another node.
         if (context.RequestServices.GetRequiredService<ClusterGateway>() is { TakesClients: false } gateway)
         {
             context.Response.Clear();

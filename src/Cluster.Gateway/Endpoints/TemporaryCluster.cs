@@ -12,12 +12,15 @@ namespace ActorCluster.Gateway;
 public static class TemporaryCluster
 {
     /// <summary>
-    /// Makes each host that is built a cluster of its own: one node with a new SQLite database, data folder and secret, on a free port
-    /// of the loopback. The files are deleted when the host stops. A rejected start throws <see cref="Hosting.ClusterStartException"/>.
+    /// Makes each host that is built a separate cluster: one node with a new SQLite database, data folder and secret,
+    /// on a free port of the loopback. The files are deleted when the host stops. A rejected start throws
+    /// <see cref="Hosting.ClusterStartException"/>.
     /// </summary>
     /// <param name="builder">The argument of <c>ConfigureWebHost</c> or <c>WithWebHostBuilder</c>.</param>
     /// <param name="section">The path of the section that the application passes to <c>WithClusterNode</c>.</param>
-    /// <remarks>These values replace the application's, from whichever source. A later <c>UseSetting</c> replaces them in turn.</remarks>
+    /// <remarks>
+    /// These values replace the application's, from whichever source. A later <c>UseSetting</c> replaces them in turn.
+    /// </remarks>
     public static IWebHostBuilder UseTemporaryCluster(this IWebHostBuilder builder, string section = "Cluster")
     {
         ArgumentNullException.ThrowIfNull(builder);
@@ -60,7 +63,10 @@ public static class TemporaryCluster
             ["Store:Postgres_File"] = "",
         };
 
-    /// <summary>Deletes the folder once. A host may be stopped twice at the same time, and one that fails to start is only disposed.</summary>
+    /// <summary>
+    /// Deletes the folder once. A host may be stopped twice at the same time, and one that fails to start is only
+    /// disposed.
+    /// </summary>
     private sealed class Cleanup(string folder, AkkaConfigurationBuilder? akka) : HostLifecycle, IAsyncDisposable
     {
         private readonly Lazy<Task> _deleted = new(() =>
@@ -81,7 +87,8 @@ public static class TemporaryCluster
             }
             catch (IOException)
             {
-                // It was never made, or on Windows a connection of the test still has the database open. Neither fails the test.
+                // The folder was never created, or on Windows the test still has the database open. Neither should fail
+                // the test.
             }
         }
     }

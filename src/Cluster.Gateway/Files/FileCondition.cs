@@ -3,19 +3,29 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The preconditions of a download, by RFC 9110, 13.2.2. Those on dates do not apply, since a file has no Last-Modified.</summary>
+/// <summary>
+/// Evaluates the preconditions of a download according to RFC 9110, section 13.2.2. Date conditions do not apply,
+/// because a file has no Last-Modified header.
+/// </summary>
 internal static class FileCondition
 {
-    /// <summary>412 or 304; null if the file is to be sent. A malformed header is ignored.</summary>
-    public static int? StatusOf(IHeaderDictionary request, string tag) =>
-        Matches(request.IfMatch, tag, isStrong: true) == false ? StatusCodes.Status412PreconditionFailed
-        : Matches(request.IfNoneMatch, tag, isStrong: false) == true ? StatusCodes.Status304NotModified
-        : null;
+    /// <summary>
+    /// Returns the status 412 or 304, or null if the file should be sent. A malformed header is ignored.
+    /// </summary>
+    public static int? StatusOf(IHeaderDictionary request, string tag)
+    {
+        if (Matches(request.IfMatch, tag, isStrong: true) == false)
+            return StatusCodes.Status412PreconditionFailed;
+        if (Matches(request.IfNoneMatch, tag, isStrong: false) == true)
+            return StatusCodes.Status304NotModified;
+        return null;
+    }
 
+    /// <summary>Returns whether the header lists the entity tag; null if the header is absent or malformed.</summary>
     private static bool? Matches(IList<string?> header, string tag, bool isStrong) =>
         EntityTagHeaderValue.TryParseList(header!, out var tags)
-            ? tags.Any(one =>
-                one.Equals(EntityTagHeaderValue.Any) || one.Compare(new EntityTagHeaderValue(tag), isStrong)
+            ? tags.Any(candidate =>
+                candidate.Equals(EntityTagHeaderValue.Any) || candidate.Compare(new EntityTagHeaderValue(tag), isStrong)
             )
             : null;
 }

@@ -8,7 +8,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The URLs of uploads and downloads. A URL names its user, so no cookie counts, and no foreign page can use one.</summary>
+/// <summary>
+/// Issues and serves the URLs of uploads and downloads. The token in a URL identifies the user, so cookies are ignored
+/// and a page of another origin cannot exploit them.
+/// </summary>
 internal sealed class FileDesk(
     IChatHost host,
     IRoomFiles files,
@@ -22,12 +25,15 @@ internal sealed class FileDesk(
 
     public long BytesMax => files.BytesMax;
 
-    /// <summary>For the end of a URL.</summary>
+    /// <summary>Returns the token that forms the last segment of a file's URL.</summary>
     public string Issue(FilePass pass) => pass.Issue(_seal, time.GetUtcNow());
 
     public void Dispose() => Transfers.Dispose();
 
-    /// <summary>A file that the user may get; null if there is none, or the user may not. Nobody is told which.</summary>
+    /// <summary>
+    /// Returns a file that the user may download. Returns null both if the file does not exist and if the user may not
+    /// read it, so that clients cannot tell which.
+    /// </summary>
     /// <exception cref="HostException">The database is unavailable.</exception>
     public async Task<RoomFile?> FindAsync(RoomAccess access, string room, string id) =>
         access.IsMember
@@ -41,7 +47,9 @@ internal sealed class FileDesk(
     {
         var headers = context.Response.Headers;
         FileTransfers.Protect(headers);
-        headers.AccessControlAllowOrigin = "*"; // A page may be connected to another node than the one that served it.
+
+        // A page may be connected to a different node than the one that served it.
+        headers.AccessControlAllowOrigin = "*";
         headers.AccessControlExposeHeaders = "Accept-Ranges, Content-Range, ETag";
         headers.CacheControl = "private";
         if (HttpMethods.IsOptions(context.Request.Method))
@@ -53,36 +61,36 @@ internal sealed class FileDesk(
             return;
         }
 
-        if (await CarryAsync(context, token).ConfigureAwait(false) is not { } refusal)
+        if (await TransferAsync(context, token).ConfigureAwait(false) is not { } rejection)
             return;
-        context.Response.StatusCode = refusal.Status;
-        if (refusal.Status == 503)
+        context.Response.StatusCode = rejection.Status;
+        if (rejection.Status == 503)
             headers.RetryAfter = "1";
-        await context.Response.WriteAsJsonAsync(refusal, FileJson.Default.FileRefusal).ConfigureAwait(false);
+        await context.Response.WriteAsJsonAsync(rejection, FileJson.Default.Rejection).ConfigureAwait(false);
     }
 
-    private async Task<FileRefusal?> CarryAsync(HttpContext context, string token)
+    private async Task<FileRefusal?> TransferAsync(HttpContext context, string token)
     {
         var isUpload = HttpMethods.IsPost(context.Request.Method);
         if (Transfers.IsStopping)
-            return new(503, "Unavailable", "This node stops; ask again.", Retry: true);
+            return new(503, "Unavailable", "This node is stopping; try again.", Retry: true);
         if (
             FilePass.Check(token, _seal, time.GetUtcNow(), out var reason) is not { } pass
-            || pass.Bytes > 0 != isUpload
+            || (pass.Bytes > 0) != isUpload
         )
             return new(403, "BadToken", reason, Retry: true);
         if (host.State != HostState.Serving)
         {
             var code = host.State == HostState.StoreUnavailable ? "StoreUnavailable" : "Unavailable";
-            return new(503, code, "This node cannot serve now; ask again.", Retry: true);
+            return new(503, code, "This node cannot serve now; try again.", Retry: true);
         }
 
         try
         {
-            var standing = await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false);
+            var membership = await host.MembershipAsync(pass.Room, pass.User).ConfigureAwait(false);
             if (isUpload)
             {
-                return RoomAccess.MayUpload(pass.Room, pass.User, standing)
+                return RoomAccess.MayUpload(pass.Room, pass.User, membership)
                     ? await Transfers
                         .TakeAsync(context, new FileUpload(pass.Room, pass.User, pass.Of, pass.Bytes))
                         .ConfigureAwait(false)
@@ -93,7 +101,7 @@ internal sealed class FileDesk(
                     );
             }
 
-            return await FindAsync(RoomAccess.Of(standing), pass.Room, pass.Of).ConfigureAwait(false) is { } file
+            return await FindAsync(RoomAccess.Of(membership), pass.Room, pass.Of).ConfigureAwait(false) is { } file
                 ? await Transfers.GiveAsync(context, pass.User, file).ConfigureAwait(false)
                 : FileTransfers.NoSuchFile;
         }

@@ -5,19 +5,26 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the address of a file lets whoever has it do, for a short time and in somebody's name.</summary>
-/// <param name="User">He may do it as long as he is in the room.</param>
-/// <param name="Room">Its key.</param>
-/// <param name="Of">Name of the file that he brings, or id of the one that he gets.</param>
-/// <param name="Bytes">Length of the file that he brings; 0: he gets one.</param>
+/// <summary>
+/// The content of the token in a file URL. For a short time, it lets the holder of the URL upload or download one file
+/// on behalf of a user.
+/// </summary>
+/// <param name="User">The user, who must still have access to the room when the URL is used.</param>
+/// <param name="Room">The room's key.</param>
+/// <param name="Of">The file's name for an upload, or its id for a download.</param>
+/// <param name="Bytes">The file's length for an upload; 0 for a download.</param>
 internal sealed record FilePass(string User, string Room, string Of, long Bytes = 0)
 {
-    /// <summary>Until then the node must have heard of it. Some proxies read a whole file before they hand on its beginning.</summary>
+    /// <summary>
+    /// The time within which the request must reach the node. It includes the upload time, because some proxies buffer
+    /// a whole file before they forward the request.
+    /// </summary>
     private TimeSpan Lifetime =>
         TimeSpan.FromMinutes(1) + (Bytes > 0 ? GatewayLimits.UploadWithin(Bytes) : TimeSpan.Zero);
 
     public static TokenSeal SealOf(Func<ImmutableArray<string>> secrets) => new(secrets, "actorcluster file pass v1");
 
+    /// <summary>Returns the token. Its fields are separated by line breaks, which no name can contain.</summary>
     public string Issue(TokenSeal seal, DateTimeOffset now) =>
         seal.Seal(
             Encoding.UTF8.GetBytes(
@@ -26,20 +33,22 @@ internal sealed record FilePass(string User, string Room, string Of, long Bytes 
                     $"{(now + Lifetime).ToUnixTimeMilliseconds()}\n{Bytes}\n{User}\n{Room}\n{Of}"
                 )
             )
-        ); // No name has a line break.
+        );
 
-    /// <summary>What a token allows, or null and why nothing.</summary>
+    /// <summary>
+    /// Validates a token and returns its content. Returns null and the reason if the token is invalid or has expired.
+    /// </summary>
     public static FilePass? Check(string token, TokenSeal seal, DateTimeOffset now, out string reason)
     {
         reason = "This address was not issued by this cluster; ask for the file again.";
         if (
-            seal.Open(token) is not { } said
-            || Encoding.UTF8.GetString(said).Split('\n') is not [var until, var bytes, var user, var room, var of]
+            seal.Open(token) is not { } payload
+            || Encoding.UTF8.GetString(payload).Split('\n') is not [var until, var bytes, var user, var room, var file]
         )
             return null;
         reason = "This address is too old; ask for the file again.";
         return long.Parse(until, CultureInfo.InvariantCulture) < now.ToUnixTimeMilliseconds()
             ? null
-            : new FilePass(user, room, of, long.Parse(bytes, CultureInfo.InvariantCulture));
+            : new FilePass(user, room, file, long.Parse(bytes, CultureInfo.InvariantCulture));
     }
 }

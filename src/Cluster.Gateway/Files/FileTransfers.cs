@@ -10,7 +10,8 @@ using Microsoft.Net.Http.Headers;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Carries files over HTTP for callers that have checked the user's permission. Each call returns why it has not, or null.
+/// Uploads and downloads files over HTTP. The caller must have checked the user's permission. Each transfer returns
+/// null if it has handled the response, or a rejection for the caller to send.
 /// </summary>
 internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisposable
 {
@@ -33,48 +34,54 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         Retry: true
     );
 
-    private readonly SilenceLimit _silence = new(GatewayLimits.UploadSilence, time);
+    private readonly SilenceLimit _idleTimeout = new(GatewayLimits.UploadSilence, time);
     private readonly CancellationTokenSource _stopping = new();
     private readonly Places _uploads = new(GatewayLimits.UploadsPerUser, GatewayLimits.Uploads);
     private readonly Places _downloads = new(GatewayLimits.DownloadsPerUser, GatewayLimits.Downloads);
 
     public bool IsStopping => _stopping.IsCancellationRequested;
 
-    /// <summary>Cuts off what is under way: clients retry at another node, and the web server need not wait for them.</summary>
+    /// <summary>
+    /// Aborts the running transfers, so that the web server need not wait for them. Clients retry on another node.
+    /// </summary>
     public Task StopAsync() => _stopping.CancelAsync();
 
     public void Dispose() => _stopping.Dispose();
 
-    /// <summary>Stores the request's body, and answers with the file.</summary>
+    /// <summary>Stores the request's body as a file, and responds with the file's metadata.</summary>
     public Task<FileRefusal?> TakeAsync(HttpContext context, FileUpload upload) =>
-        InPlaceAsync(context, _uploads, upload.User, async limit =>
+        RunLimitedAsync(context, _uploads, upload.User, async cancellation =>
         {
-            var named = context.Request.ContentLength;
-            if (named > upload.Bytes)
+            var contentLength = context.Request.ContentLength;
+            if (contentLength > upload.Bytes)
                 return TooLarge(upload);
-            if (named < upload.Bytes)
-                return CutOff(upload, $"{named} bytes are named");
-            // The upload counts its bytes itself.
+            if (contentLength < upload.Bytes)
+                return CutOff(upload, $"Content-Length is {contentLength} bytes");
+
+            // Lift the web server's size limit, because the upload enforces its own.
             if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } server)
                 server.MaxRequestBodySize = null;
-            limit.CancelAfter(GatewayLimits.UploadWithin(upload.Bytes));
+            cancellation.CancelAfter(GatewayLimits.UploadWithin(upload.Bytes));
             try
             {
                 if (
-                    await upload.StoreAsync(files, context.Request.Body, limit.Token, _silence).ConfigureAwait(false)
+                    await upload
+                        .StoreAsync(files, context.Request.Body, cancellation.Token, _idleTimeout)
+                        .ConfigureAwait(false)
                     is not { } file
                 )
                     return new FileRefusal(
                         429,
                         "TooManyFiles",
-                        "You have sent too many files that no message names; they go after a day."
+                        "You have uploaded too many files that are not attached to a message; "
+                            + "they are deleted after a day."
                     );
                 await context.Response.WriteAsJsonAsync(file, FileJson.Default.RoomFile).ConfigureAwait(false);
                 return null;
             }
-            catch (UploadException wrong)
+            catch (UploadException failure)
             {
-                return wrong.IsTooLong ? TooLarge(upload) : CutOff(upload, wrong.Message);
+                return failure.IsTooLong ? TooLarge(upload) : CutOff(upload, failure.Message);
             }
             catch (OperationCanceledException)
             {
@@ -82,9 +89,11 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             }
         });
 
-    /// <summary>Answers with the file, or with the range that the request names. <c>HEAD</c> gets the headers alone.</summary>
+    /// <summary>
+    /// Responds with the file, or with the requested range of it. A <c>HEAD</c> request gets only the headers.
+    /// </summary>
     public Task<FileRefusal?> GiveAsync(HttpContext context, string user, RoomFile file) =>
-        InPlaceAsync(context, _downloads, user, async limit =>
+        RunLimitedAsync(context, _downloads, user, async cancellation =>
         {
             var response = context.Response;
             var tag = $"\"{file.Id}\"";
@@ -113,15 +122,18 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             {
                 var length = isHead ? 1 : range.Length;
                 await using var content = await files
-                    .OpenAsync(file.Id, range.Offset, length, limit.Token)
+                    .OpenAsync(file.Id, range.Offset, length, cancellation.Token)
                     .ConfigureAwait(false);
                 if (content is null)
                     return NoSuchFile;
-                var first = new byte[1]; // Until the headers are sent, a failure can have a status.
-                await content.ReadExactlyAsync(first, limit.Token).ConfigureAwait(false);
-                Describe(response, file, range, tag);
+
+                // Read one byte before sending the headers, while a failure can still set the status code.
+                var first = new byte[1];
+                await content.ReadExactlyAsync(first, cancellation.Token).ConfigureAwait(false);
+                SetFileHeaders(response, file, range, tag);
                 if (!isHead)
-                    await SendAsync(first, content, range.Length - 1, response, limit.Token).ConfigureAwait(false);
+                    await SendAsync(first, content, range.Length - 1, response, cancellation.Token)
+                        .ConfigureAwait(false);
             }
             catch (DownloadException cause) when (!response.HasStarted)
             {
@@ -129,40 +141,40 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
             }
             catch (Exception cause) when (cause is OperationCanceledException or IOException)
             {
-                context.Abort(); // A file that looks whole and is not would be worse.
+                context.Abort(); // Otherwise a truncated file could look complete to the client.
             }
 
             return null;
         });
 
-    /// <summary>Whatever a file contains, a browser runs none of it.</summary>
+    /// <summary>Sets the headers that stop a browser from executing a file's content.</summary>
     public static void Protect(IHeaderDictionary headers)
     {
         headers.XContentTypeOptions = "nosniff";
         headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
     }
 
-    /// <summary>Reads straight into the response's buffers.</summary>
+    /// <summary>Copies the content to the response, reading directly into the response's buffers.</summary>
     private static async Task SendAsync(
         byte[] first,
         Stream content,
-        long left,
+        long remaining,
         HttpResponse response,
         CancellationToken cancel
     )
     {
         await response.StartAsync(cancel).ConfigureAwait(false);
         response.BodyWriter.Write(first);
-        while (!(await response.BodyWriter.FlushAsync(cancel).ConfigureAwait(false)).IsCompleted && left > 0)
+        while (!(await response.BodyWriter.FlushAsync(cancel).ConfigureAwait(false)).IsCompleted && remaining > 0)
         {
-            var buffer = response.BodyWriter.GetMemory((int)Math.Min(left, ForwardStream.PieceBytes));
+            var buffer = response.BodyWriter.GetMemory((int)Math.Min(remaining, ForwardStream.PieceBytes));
             var read = await content.ReadAsync(buffer, cancel).ConfigureAwait(false);
             response.BodyWriter.Advance(read);
-            left -= read;
+            remaining -= read;
         }
     }
 
-    private static void Describe(HttpResponse response, RoomFile file, FileRange range, string tag)
+    private static void SetFileHeaders(HttpResponse response, RoomFile file, FileRange range, string tag)
     {
         var disposition = new ContentDispositionHeaderValue(FileType.IsPicture(file.Type) ? "inline" : "attachment");
         disposition.SetHttpFileName(file.Name);
@@ -181,32 +193,38 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
     private static FileRefusal TooLarge(FileUpload upload) =>
         new(413, "FileTooLarge", $"{upload.Name} is longer than the {upload.Bytes} bytes that were announced.");
 
-    private static FileRefusal CutOff(FileUpload upload, string why) =>
+    private static FileRefusal CutOff(FileUpload upload, string reason) =>
         new(
             400,
             "FileCutOff",
-            $"{upload.Name} did not come whole: {why}, and {upload.Bytes} were announced. Send it again.",
+            $"{upload.Name} arrived incomplete: {reason}, and {upload.Bytes} were announced. Send it again.",
             Retry: true
         );
 
-    private async Task<FileRefusal?> InPlaceAsync(
+    /// <summary>
+    /// Runs a transfer within the concurrency limit, with a token that is cancelled when the request or the node ends.
+    /// </summary>
+    private async Task<FileRefusal?> RunLimitedAsync(
         HttpContext context,
-        Places places,
+        Places limiter,
         string user,
-        Func<CancellationTokenSource, Task<FileRefusal?>> carry
+        Func<CancellationTokenSource, Task<FileRefusal?>> transfer
     )
     {
-        if (!places.TryEnter(user))
+        if (!limiter.TryEnter(user))
             return new FileRefusal(
                 503,
                 "Busy",
-                "Too many files are on their way; try again when others are through.",
+                "Too many file transfers are in progress; try again when others have finished.",
                 Retry: true
             );
         try
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, _stopping.Token);
-            return await carry(limit).ConfigureAwait(false);
+            using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(
+                context.RequestAborted,
+                _stopping.Token
+            );
+            return await transfer(cancellation).ConfigureAwait(false);
         }
         catch (HostException cause)
         {
@@ -214,7 +232,7 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         }
         finally
         {
-            places.Leave(user);
+            limiter.Leave(user);
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Answer of a health check.</summary>
-/// <param name="Status">As of the HTTP answer.</param>
-/// <param name="Reason">One line.</param>
+/// <summary>The JSON body of a health check's response.</summary>
+/// <param name="Status">The HTTP status code of the response.</param>
+/// <param name="Reason">A one-line explanation of the status.</param>
 internal sealed record HealthReport(int Status, string Reason);

@@ -5,22 +5,23 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Body of a switch.</summary>
+/// <summary>The JSON body of a request to move a controller to another node.</summary>
 /// <param name="To">The node that is to run the controller.</param>
-/// <param name="Term">The term that is to end.</param>
-internal sealed record SwitchOrder(string? To, long? Term);
+/// <param name="Term">The number of the term to end. A term is one run of a controller on one node.</param>
+internal sealed record SwitchRequestBody(string? To, long? Term);
 
-/// <summary>Body of an order to empty a node.</summary>
-/// <param name="Within">Seconds over which the moves are spread.</param>
-internal sealed record DrainOrder(double Within = 0);
+/// <summary>The JSON body of a request to drain a node.</summary>
+/// <param name="Within">The number of seconds over which the moves are spread.</param>
+internal sealed record DrainRequestBody(double Within = 0);
 
+/// <summary>The JSON serialization context for the routes that operators use. It rejects unknown members.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow
 )]
-[JsonSerializable(typeof(SwitchOrder))]
+[JsonSerializable(typeof(SwitchRequestBody))]
 [JsonSerializable(typeof(SwitchResult))]
-[JsonSerializable(typeof(DrainOrder))]
+[JsonSerializable(typeof(DrainRequestBody))]
 [JsonSerializable(typeof(DrainAnswer))]
 [JsonSerializable(typeof(Dictionary<string, JsonElement>))]
 internal sealed partial class OperatorJson : JsonSerializerContext;

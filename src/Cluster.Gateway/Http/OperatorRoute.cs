@@ -10,56 +10,59 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What routes by which operators change something have in common.</summary>
+/// <summary>Authorization, auditing and body parsing for the routes by which operators change the cluster.</summary>
 internal static class OperatorRoute
 {
     public const int BodyBytesMax = 4_096;
 
-    /// <exception cref="InvalidOperationException">The application has no authorization: nobody could be let in, or everybody would be.</exception>
+    /// <summary>
+    /// Checks that the application has registered authorization, without which a route would admit either all callers
+    /// or none.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The application has not registered authorization.</exception>
     public static void RequireAuthorization(IEndpointRouteBuilder endpoints, string method)
     {
         if (endpoints.ServiceProvider.GetService<IAuthorizationService>() is null)
             throw new InvalidOperationException(
-                $"{method} changes the cluster, so it needs authorization: call services.AddAuthorization(...) and app.UseAuthorization(), and give {method} the policy of your operators."
+                $"{method} changes the cluster, so it needs authorization: call services.AddAuthorization(...) "
+                    + $"and app.UseAuthorization(), and give {method} the policy of your operators."
             );
     }
 
+    /// <summary>Requires authorization for a route, and excludes it from the application's OpenAPI document.</summary>
     /// <param name="route">The route.</param>
-    /// <param name="policy">Null: whoever is signed in, by the application's default policy.</param>
+    /// <param name="policy">The name of the authorization policy; null for the application's default policy.</param>
     public static TBuilder For<TBuilder>(TBuilder route, string? policy)
         where TBuilder : IEndpointConventionBuilder =>
         (policy is null ? route.RequireAuthorization() : route.RequireAuthorization(policy)).ExcludeFromDescription();
 
     public static string UserOf(HttpContext context) => $"user {context.User.Identity?.Name ?? "without a name"}";
 
-    /// <summary>As the audit log names somebody.</summary>
+    /// <summary>Describes a caller for the audit log, by name and IP address.</summary>
     public static string Who(HttpContext context, string name) => $"{name} at {context.Connection.RemoteIpAddress}";
 
-    /// <summary>Does what a signed-in user asks, and writes it into the node's audit log.</summary>
+    /// <summary>Runs a signed-in user's action, and records it in the audit log.</summary>
     public static async Task<T> AuditedAsync<T>(
         HttpContext context,
-        string what,
-        Func<Task<T>> act,
+        string description,
+        Func<Task<T>> action,
         Func<T, Outcome> outcomeOf,
-        Func<string, T> notDone
+        Func<string, T> createFailure
     )
     {
         try
         {
-            return await (
-                context
-                    .RequestServices.GetService<Audit>()
-                    ?.RunAsync(Who(context, UserOf(context)), what, act, outcomeOf)
-                ?? act()
-            ).ConfigureAwait(false);
+            var audit = context.RequestServices.GetService<Audit>();
+            var running = audit?.RunAsync(Who(context, UserOf(context)), description, action, outcomeOf) ?? action();
+            return await running.ConfigureAwait(false);
         }
-        catch (StoreUnavailableException away)
+        catch (StoreUnavailableException cause)
         {
-            return notDone($"The database is unavailable: {away.Message} It is safe to retry.");
+            return createFailure($"The database is unavailable: {cause.Message} It is safe to retry.");
         }
     }
 
-    /// <summary>Null when it is no such object, or too long.</summary>
+    /// <summary>Deserializes the request's JSON body. Returns null if it is invalid or too long.</summary>
     public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type, int bytesMax = BodyBytesMax)
         where T : class
     {

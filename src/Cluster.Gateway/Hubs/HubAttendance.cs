@@ -2,18 +2,25 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Keeps a hub client in the conferences that it has joined, whether or not it listens to them. Thread-safe.</summary>
-/// <remarks>Each has a subscription whose events are dropped, so attendance, rechecks and sign-outs work as for any other.</remarks>
-/// <param name="subscriber">The connection.</param>
-/// <param name="ended">Cancelled with the connection.</param>
+/// <summary>
+/// Keeps a hub client in the conferences that it has joined, whether or not it listens to them. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Each conference has a subscription whose events are discarded, so attendance, policy rechecks and sign-outs work as
+/// for any other subscription.
+/// </remarks>
+/// <param name="subscriber">The owner of the connection's subscriptions.</param>
+/// <param name="ended">Cancelled when the connection ends.</param>
 internal sealed class HubAttendance(Subscriber subscriber, CancellationToken ended)
 {
-    private static readonly TimeSpan s_unreadablePause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_retryDelay = TimeSpan.FromSeconds(1);
 
-    /// <summary>Each conference, with the sequence number of the join.</summary>
+    /// <summary>The attended conferences, each with the sequence number of the join.</summary>
     private readonly HashSet<(string Conference, long Since)> _memberships = [];
 
-    /// <summary>Call it before a join is dispatched.</summary>
+    /// <summary>
+    /// Checks that the connection may attend one more conference. Call it before a join is dispatched.
+    /// </summary>
     /// <exception cref="ApiProblem">The connection attends too many conferences.</exception>
     public void EnsureRoom()
     {
@@ -29,7 +36,9 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         );
     }
 
-    /// <summary>A join has succeeded. It is attended until the membership or the connection ends.</summary>
+    /// <summary>
+    /// Starts attending a conference after a successful join, until the membership or the connection ends.
+    /// </summary>
     public void Attend(string conference, StreamStart start)
     {
         lock (_memberships)
@@ -47,7 +56,7 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         try
         {
             while (!await TryDrainAsync(subscription).ConfigureAwait(false))
-                await Task.Delay(s_unreadablePause, ended).ConfigureAwait(false);
+                await Task.Delay(s_retryDelay, ended).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -61,13 +70,16 @@ internal sealed class HubAttendance(Subscriber subscriber, CancellationToken end
         }
     }
 
+    /// <summary>
+    /// Discards events until the subscription ends. Returns false if reading fails and must be retried.
+    /// </summary>
     private async Task<bool> TryDrainAsync(EventSubscription subscription)
     {
         try
         {
             await foreach (var _ in subscription.EventsAsync(ended).ConfigureAwait(false))
             {
-                // Only the end matters.
+                // Discard the event. Only the end of the subscription matters.
             }
 
             return true;

@@ -3,10 +3,13 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The end of a hub connection.</summary>
+/// <summary>Extension methods to observe and to cause the end of a hub connection.</summary>
 internal static class HubConnections
 {
-    /// <summary>SignalR does not cancel <c>ConnectionAborted</c> if a hub filter turns the connection away.</summary>
+    /// <summary>
+    /// Returns a token that is cancelled when the connection ends. <c>ConnectionAborted</c> alone is not enough,
+    /// because SignalR does not cancel it if a hub filter rejects the connection.
+    /// </summary>
     public static CancellationToken Ended(this HubCallerContext context) =>
         CancellationTokenSource
             .CreateLinkedTokenSource(
@@ -15,7 +18,10 @@ internal static class HubConnections
             )
             .Token;
 
-    /// <summary>Unlike an abort or an exception, this lets the client reconnect by itself.</summary>
+    /// <summary>
+    /// Closes the connection so that the client reconnects automatically, which it does not after an abort or an
+    /// exception.
+    /// </summary>
     public static void SendAway(this HubCallerContext context)
     {
         if (context.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)

@@ -2,7 +2,10 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>One connection to the room hub. It counts as a connection of the gateway, and ends for the same reasons. Thread-safe.</summary>
+/// <summary>
+/// One connection to the room hub. It counts as a connection of the gateway, and ends for the same reasons.
+/// Thread-safe.
+/// </summary>
 internal sealed class HubSession(ClusterGateway gateway, Credentials credentials, HubCallerContext context)
 {
     private readonly CancellationToken _ended = context.Ended();
@@ -14,7 +17,11 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
     public HubAttendance Attendance =>
         LazyInitializer.EnsureInitialized(ref _attendance, () => new HubAttendance(Subscriber, _ended));
 
-    /// <exception cref="ApiProblem">The connection is not admitted.</exception>
+    /// <summary>
+    /// Admits a new connection, and stores its session in the context. After a transient failure it closes the
+    /// connection, so that the client reconnects.
+    /// </summary>
+    /// <exception cref="ApiProblem">The connection is rejected permanently.</exception>
     public static async Task OpenAsync(HubCallerContext context, ClusterGateway gateway)
     {
         try
@@ -43,7 +50,7 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
 
     public UserCall NewCall() => new(gateway, credentials);
 
-    /// <summary>Takes a place for a stream, to be given back with <see cref="LeaveStream"/>.</summary>
+    /// <summary>Takes a slot for a stream, which must be released with <see cref="LeaveStream"/>.</summary>
     public void EnterStream()
     {
         if (Interlocked.Increment(ref _streams) <= GatewayLimits.RoomsPerSession)
@@ -57,10 +64,13 @@ internal sealed class HubSession(ClusterGateway gateway, Credentials credentials
 
     public void LeaveStream() => Interlocked.Decrement(ref _streams);
 
+    /// <summary>
+    /// Keeps the user online and holds the connection slot until the client or the gateway ends the connection.
+    /// </summary>
     private async Task HoldAsync(CancellationToken end)
     {
         gateway.Host.Presence.Connected(credentials.User!);
-        // A gateway that stopped before this connection was listed has not ended it.
+        // If the gateway stopped before this connection was registered, it will never cancel the token.
         if (!gateway.IsStopped)
             await Task.Delay(Timeout.Infinite, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         gateway.Host.Presence.Disconnected(credentials.User!);

@@ -7,18 +7,23 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Converts between the JSON of the client protocol and the plain values that every hub protocol can carry.</summary>
+/// <summary>
+/// Converts between the JSON of the client protocol and the plain values that every hub protocol can carry.
+/// </summary>
 internal static class HubValues
 {
-    /// <summary>An argument as a JSON object. It may also be null, or JSON in a string.</summary>
-    /// <exception cref="ApiProblem">It is something else, or too deep.</exception>
+    /// <summary>
+    /// Converts a hub method's argument to a JSON object. The argument may also be null, or a string that contains
+    /// JSON.
+    /// </summary>
+    /// <exception cref="ApiProblem">The argument is not an object, or is nested too deeply.</exception>
     public static JsonDocument FieldsOf(object? argument)
     {
         var json = argument switch
         {
             null or JsonElement { ValueKind: JsonValueKind.Null } => [.. "{}"u8],
             JsonElement { ValueKind: not JsonValueKind.String } element => Encoding.UTF8.GetBytes(element.GetRawText()),
-            IDictionary map => JsonOf(map),
+            IDictionary map => ToJson(map),
             _ => Encoding.UTF8.GetBytes(argument.ToString() ?? ""), // A string, or an object of Json.NET.
         };
         try
@@ -36,35 +41,36 @@ internal static class HubValues
         throw ApiProblem.Invalid("""The fields must be an object, such as { "room": "lobby" }.""");
     }
 
-    /// <summary>JSON as dictionaries, lists, strings, numbers and booleans.</summary>
+    /// <summary>Converts JSON to dictionaries, lists, strings, numbers and booleans.</summary>
     public static object? Of(byte[] json)
     {
         using var document = JsonDocument.Parse(json);
-        return Of(document.RootElement);
+        return ToPlainValue(document.RootElement);
     }
 
-    private static object? Of(JsonElement value) =>
+    private static object? ToPlainValue(JsonElement value) =>
         value.ValueKind switch
         {
-            JsonValueKind.Object => MapOf(value),
-            JsonValueKind.Array => value.EnumerateArray().Select(Of).ToList(),
+            JsonValueKind.Object => ToDictionary(value),
+            JsonValueKind.Array => value.EnumerateArray().Select(ToPlainValue).ToList(),
             JsonValueKind.String => value.GetString(),
             JsonValueKind.Number when value.TryGetInt64(out var whole) => whole,
             JsonValueKind.Number when value.TryGetDouble(out var number) && double.IsFinite(number) => number,
-            JsonValueKind.Number => value.GetRawText(), // JSON cannot write infinity, and the failure would close every reader's connection.
+            // JSON cannot represent infinity, and the serialization error would close every recipient's connection.
+            JsonValueKind.Number => value.GetRawText(),
             JsonValueKind.Null => null,
             _ => value.GetBoolean(),
         };
 
-    private static Dictionary<string, object?> MapOf(JsonElement value)
+    private static Dictionary<string, object?> ToDictionary(JsonElement value)
     {
         var map = new Dictionary<string, object?>();
         foreach (var field in value.EnumerateObject())
-            map[field.Name] = Of(field.Value);
+            map[field.Name] = ToPlainValue(field.Value);
         return map;
     }
 
-    private static byte[] JsonOf(IDictionary map)
+    private static byte[] ToJson(IDictionary map)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(buffer))

@@ -6,10 +6,10 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Counts a hub connection as a connection of its user.</summary>
+/// <summary>A hub filter that keeps a user online in presence while they have a connection to the hub.</summary>
 internal sealed class PresenceFilter : IHubFilter
 {
-    private static readonly object s_counted = new();
+    private static readonly object s_countedKey = new();
 
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {
@@ -17,15 +17,18 @@ internal sealed class PresenceFilter : IHubFilter
             ?? throw new InvalidOperationException(
                 "AddClusterPresence() needs the services of ActorCluster: call services.AddClusterGateway()."
             );
-        // First, because a hub may turn the connection away.
+        // Run the hub first, because it may reject the connection.
         await next(context).ConfigureAwait(false);
-        if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_counted, user))
+        if (UserOf(context) is not { } user || !context.Context.Items.TryAdd(s_countedKey, user))
             return;
         host.Presence.Connected(user);
         context.Context.Ended().UnsafeRegister(_ => host.Presence.Disconnected(user), null);
     }
 
-    /// <summary>The id that the gateway gives the same sign-in, or else SignalR's.</summary>
+    /// <summary>
+    /// Returns the user id that the gateway would use for this sign-in, or else SignalR's user identifier; null if it
+    /// is not a valid id.
+    /// </summary>
     private static string? UserOf(HubLifetimeContext context)
     {
         var options = context.ServiceProvider.GetRequiredService<IOptions<ClusterGatewayOptions>>().Value;

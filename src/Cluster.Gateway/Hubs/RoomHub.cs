@@ -1,21 +1,23 @@
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.SignalR;
-using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Rooms for SignalR clients (docs/signalr-rooms.md). The names and arguments of its public methods are the protocol.</summary>
+/// <summary>
+/// The hub that gives SignalR clients access to rooms. The names and arguments of its public methods are the protocol
+/// that docs/signalr-rooms.md describes.
+/// </summary>
 internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hub
 {
     public override Task OnConnectedAsync() =>
-        TellingFailuresAsync(async () =>
+        WithHubErrorsAsync(async () =>
         {
             await HubSession.OpenAsync(Context, gateway).ConfigureAwait(false);
             return true;
         });
 
     public Task<object?> Command(string? name, object? fields) =>
-        TellingFailuresAsync(async () =>
+        WithHubErrorsAsync(async () =>
             HubValues.Of(
                 await commands
                     .ExecuteAsync(HubSession.Of(Context), HubCommand.Parse(name ?? "", fields))
@@ -27,7 +29,7 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
     {
         await using var events = ReadAsync(Context, fields, cancel).GetAsyncEnumerator(cancel);
         var next = () => events.MoveNextAsync().AsTask();
-        while (await TellingFailuresAsync(next).ConfigureAwait(false))
+        while (await WithHubErrorsAsync(next).ConfigureAwait(false))
         {
             var sent = events.Current;
             yield return new Dictionary<string, object?>
@@ -72,8 +74,11 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
         }
     }
 
-    /// <summary>SignalR shows a client only the message of a <see cref="HubException"/>, so the code is part of it.</summary>
-    private static async Task<T> TellingFailuresAsync<T>(Func<Task<T>> call)
+    /// <summary>
+    /// Converts a rejection to a <see cref="HubException"/>. SignalR sends a client only that exception's message, so
+    /// the message includes the error code.
+    /// </summary>
+    private static async Task<T> WithHubErrorsAsync<T>(Func<Task<T>> call)
     {
         try
         {
@@ -85,15 +90,5 @@ internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hu
                 $"{rejection.Code}{(rejection.RetryAfterMs is null ? "" : " (retry)")}: {rejection.Message}"
             );
         }
-    }
-}
-
-/// <summary>Gives the room hub the application's options, but the frame size of the client protocol.</summary>
-internal sealed class RoomHubOptions(IOptions<HubOptions> allHubs) : IConfigureOptions<HubOptions<RoomHub>>
-{
-    public void Configure(HubOptions<RoomHub> options)
-    {
-        new HubOptionsSetup<RoomHub>(allHubs).Configure(options);
-        options.MaximumReceiveMessageSize = GatewayLimits.FrameBytes;
     }
 }

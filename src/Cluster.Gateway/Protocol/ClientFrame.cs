@@ -7,20 +7,32 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What a client says, after its syntax was checked (docs/client-protocol.md).</summary>
+/// <summary>
+/// A frame that a client has sent, parsed and checked for syntax. See docs/client-protocol.md for the format.
+/// </summary>
 internal abstract record ClientFrame
 {
-    /// <summary>The frame's own object, and data in it.</summary>
+    /// <summary>
+    /// The maximum JSON nesting depth: one level for the frame's object, and the rest for custom data in it.
+    /// </summary>
     public const int DepthMax = CustomData.DepthMax + 1;
 
-    /// <summary>The first frame.</summary>
+    /// <summary>The first frame of a connection, with the session token and the rooms to resume, if any.</summary>
     public sealed record Hello(long Version, string? Token, ImmutableArray<ResumedRoom> Rooms) : ClientFrame
     {
-        /// <summary>The client understands the frame <c>read</c>.</summary>
+        /// <summary>
+        /// True if the client understands the <c>read</c> frame, which reports a changed read position.
+        /// </summary>
         public bool WantsReads { get; init; }
     }
 
-    /// <summary>A command. Fields that it does not have are null, or -1 for numbers but <c>Prev</c>, which is 0.</summary>
+    /// <summary>
+    /// A command. An absent string is null and an absent number is -1, except for <c>Prev</c>, which is then 0.
+    /// </summary>
+    /// <remarks>
+    /// <c>Prev</c> is the id of the command that the room must execute before this one. <c>Room</c> is the room's
+    /// address as <see cref="AddressOf"/> returns it.
+    /// </remarks>
     public sealed record Command(
         long Id,
         string Name,
@@ -32,32 +44,34 @@ internal abstract record ClientFrame
         ImmutableArray<string> Users
     ) : ClientFrame
     {
-        /// <summary>What else a room's command has.</summary>
+        /// <summary>The remaining optional fields of the command.</summary>
         public RoomFields Fields { get; init; } = RoomFields.None;
 
-        /// <summary>With <c>schedule</c>, and with <c>do</c> in a conference.</summary>
+        /// <summary>
+        /// The fields of <c>schedule</c>, <c>reschedule</c>, and <c>do</c> in a conference; otherwise null.
+        /// </summary>
         public ConferenceFields? Conference { get; init; }
 
-        /// <summary>With what is asked of a conference's media server.</summary>
+        /// <summary>The request to a conference's media server; null for other commands.</summary>
         public MediaRequest? Media { get; init; }
 
-        /// <summary>With the commands for the application's entities.</summary>
+        /// <summary>The fields of a command for one of the application's entities; null for other commands.</summary>
         public EntityFields? Entity { get; init; }
 
-        /// <summary>The names that the client gave as <c>users</c> and that nobody has.</summary>
+        /// <summary>The names in the <c>users</c> field that did not resolve to a user.</summary>
         public ImmutableArray<string> Unknown { get; init; } = [];
     }
 
-    /// <summary>A command that cannot be understood, but whose id can: the client is told which.</summary>
+    /// <summary>An invalid command. The error reply carries its id, which is 0 if the id itself is invalid.</summary>
     public sealed record BadCommand(long Id, string Why) : ClientFrame
     {
         public string Code { get; init; } = Rejection.BadCommand;
 
-        /// <summary>The command that it follows; null if that is not known.</summary>
+        /// <summary>The id of the preceding command (<c>prev</c>); null if it could not be read.</summary>
         public long? Prev { get; init; }
     }
 
-    /// <summary>Nothing that this protocol knows.</summary>
+    /// <summary>A frame that is neither a valid hello nor a command.</summary>
     public sealed record Bad(string Why) : ClientFrame;
 
     public static ClientFrame Parse(ReadOnlyMemory<byte> frame)
@@ -77,7 +91,7 @@ internal abstract record ClientFrame
             {
                 var root = document.RootElement;
                 if (root.ValueKind != JsonValueKind.Object)
-                    return new Bad("The frame is no JSON object.");
+                    return new Bad("The frame is not a JSON object.");
                 return TextOf(root, "op") switch
                 {
                     "hello" => ParseHello(root),
@@ -88,17 +102,23 @@ internal abstract record ClientFrame
             }
             catch (InvalidOperationException)
             {
-                return new Bad("The frame holds text that is no UTF-8 or lone surrogates.");
+                return new Bad("The frame contains invalid UTF-8 or an unpaired surrogate.");
             }
         }
     }
 
-    /// <summary>A command whose name and room came another way than in its fields.</summary>
-    /// <exception cref="InvalidOperationException">A text has half of a surrogate pair.</exception>
+    /// <summary>
+    /// Parses the fields of a command whose name and room are given separately, as in the HTTP API and the hub.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">A string contains an unpaired surrogate.</exception>
     public static ClientFrame Parse(JsonElement fields, string name, string? address) =>
         ParseFields(fields, long.MaxValue, name, address);
 
-    /// <summary>The rejection of a frame that is JSON but for its depth, if it has an id. A reader takes linear time at any depth.</summary>
+    /// <summary>
+    /// Returns the rejection for a frame that is valid JSON but nested too deeply. Returns null if the JSON is invalid
+    /// or has no id.
+    /// </summary>
+    /// <remarks>It scans with <see cref="Utf8JsonReader"/>, which takes linear time at any depth.</remarks>
     public static BadCommand? TooDeep(ReadOnlySpan<byte> frame, long id = 0)
     {
         var prev = 0L;
@@ -134,12 +154,12 @@ internal abstract record ClientFrame
             root.TryGetProperty("token", out var token)
             && token.ValueKind is not (JsonValueKind.String or JsonValueKind.Null)
         )
-            return new Bad("hello: token is no text.");
+            return new Bad("hello: token must be a string.");
         var rooms = ImmutableArray.CreateBuilder<ResumedRoom>();
         if (root.TryGetProperty("rooms", out var list) && list.ValueKind != JsonValueKind.Null)
         {
             if (list.ValueKind != JsonValueKind.Array)
-                return new Bad("hello: rooms is no list.");
+                return new Bad("hello: rooms must be an array.");
             foreach (var entry in list.EnumerateArray())
             {
                 if (
@@ -149,7 +169,8 @@ internal abstract record ClientFrame
                     || NumberOf(entry, "newest", -1) is not (>= -1 and var newest)
                 )
                     return new Bad(
-                        "hello: each of rooms needs a room and an after of 0 or more, and a newest of 0 or more if any."
+                        "hello: each entry of rooms needs a room and an after of 0 or more; "
+                            + "newest, if given, must be 0 or more."
                     );
                 rooms.Add(new ResumedRoom(room, after, newest, NumberOf(entry, "at", 0) is > 0 and var at ? at : 0));
             }
@@ -167,7 +188,7 @@ internal abstract record ClientFrame
     private static ClientFrame ParseCommand(JsonElement root)
     {
         if (NumberOf(root, "id", 0) is not (> 0 and var id))
-            return new BadCommand(0, "id is missing or no whole number above 0.");
+            return new BadCommand(0, "id is missing or is not an integer above 0.");
         try
         {
             return TextOf(root, "cmd") is { } name
@@ -178,7 +199,7 @@ internal abstract record ClientFrame
         {
             return new BadCommand(
                 id,
-                "The command holds half of a surrogate pair, which is no text; split text only between characters."
+                "The command contains half of a surrogate pair; split text only between characters."
             );
         }
     }
@@ -186,62 +207,59 @@ internal abstract record ClientFrame
     private static ClientFrame ParseFields(JsonElement root, long id, string name, string? address)
     {
         if (NumberOf(root, "prev", 0) is not (>= 0 and var prev) || prev >= id)
-            return new BadCommand(id, "prev is no whole number from 0 to below id.");
-        if (name == "say" && IsPlain(root, address))
+            return new BadCommand(id, "prev must be an integer of 0 or more that is less than id.");
+        if (name == "say" && HasOnlyTextAndRoom(root, address))
             return new Command(id, name, address, TextOf(root, "text"), prev, -1, -1, []);
         if (EntityFields.AreOf(name))
             return ParseEntity(root, id, name);
-        return ParseAll(root, id, name, address, prev) switch
+        return ParseAllFields(root, id, name, address, prev) switch
         {
             BadCommand bad => bad with { Prev = prev },
-            Command read when FieldCheck.WhyNot(root, read) is { } why => new BadCommand(id, $"{name}: {why}")
+            Command parsed when FieldCheck.WhyNot(root, parsed) is { } error => new BadCommand(id, $"{name}: {error}")
             {
                 Prev = prev,
             },
-            var read => read,
+            var parsed => parsed,
         };
     }
 
     private static ClientFrame ParseEntity(JsonElement root, long id, string name)
     {
-        var (fields, lacks) = EntityFields.Parse(root, name);
+        var (fields, missing) = EntityFields.Parse(root, name);
         return fields is null
-            ? new BadCommand(id, $"{name} needs {lacks}.")
+            ? new BadCommand(id, $"{name} needs {missing}.")
             : new Command(id, name, null, null, 0, -1, -1, []) { Entity = fields };
     }
 
-    private static ClientFrame ParseAll(JsonElement root, long id, string name, string? address, long prev)
+    private static ClientFrame ParseAllFields(JsonElement root, long id, string name, string? address, long prev)
     {
         if (NumberOf(root, "after", -1) is not (>= -1 and var after))
-            return new BadCommand(id, "after is no whole number of 0 or more.");
+            return new BadCommand(id, "after must be an integer of 0 or more.");
         if (NumberOf(root, "limit", -1) is not { } limit)
-            return new BadCommand(id, "limit is no whole number.");
+            return new BadCommand(id, "limit must be an integer.");
         var users = ImmutableArray.CreateBuilder<string>();
         if (root.TryGetProperty("users", out var list))
         {
             if (list.ValueKind != JsonValueKind.Array)
-                return new BadCommand(id, "users is no list.");
+                return new BadCommand(id, "users must be an array.");
             foreach (var user in list.EnumerateArray())
             {
                 if (user.ValueKind != JsonValueKind.String)
-                    return new BadCommand(id, "users holds something that is no text.");
+                    return new BadCommand(id, "users must contain only strings.");
                 users.Add(user.GetString()!);
             }
         }
         ConferenceFields? conference = null;
-        if (RoomFields.Parse(root, out var why) is not { } fields)
-            return new BadCommand(id, $"{name}: {why}");
-        if (
-            (name is "schedule" or "reschedule" || (name == "do" && address is not null && ConferenceKey.Is(address)))
-            && (conference = ConferenceFields.Parse(root, name, out why)) is null
-        )
-            return new BadCommand(id, $"{name}: {why}");
+        if (RoomFields.Parse(root, out var error) is not { } fields)
+            return new BadCommand(id, $"{name}: {error}");
+        var hasConferenceFields =
+            name is "schedule" or "reschedule" || (name == "do" && address is not null && ConferenceKey.Is(address));
+        if (hasConferenceFields && (conference = ConferenceFields.Parse(root, name, out error)) is null)
+            return new BadCommand(id, $"{name}: {error}");
         MediaRequest? media = null;
-        if (
-            name is "publish" or "subscribe" or "answer" or "candidates" or "stop"
-            && (media = MediaFields.Parse(root, name, out why)) is null
-        )
-            return new BadCommand(id, $"{name}: {why}");
+        var isMediaCommand = name is "publish" or "subscribe" or "answer" or "candidates" or "stop";
+        if (isMediaCommand && (media = MediaFields.Parse(root, name, out error)) is null)
+            return new BadCommand(id, $"{name}: {error}");
         return new Command(id, name, address, TextOf(root, "text"), prev, after, limit, users.ToImmutable())
         {
             Fields = fields,
@@ -250,8 +268,11 @@ internal abstract record ClientFrame
         };
     }
 
-    /// <summary>Most frames are a text for a room and nothing else, and two dozen other fields need not be looked for.</summary>
-    private static bool IsPlain(JsonElement root, string? address)
+    /// <summary>
+    /// Returns true if the command has only a text and a room. Most frames do, and this fast path saves looking up two
+    /// dozen other fields.
+    /// </summary>
+    private static bool HasOnlyTextAndRoom(JsonElement root, string? address)
     {
         var texts = 0;
         var addresses = 0;
@@ -279,7 +300,14 @@ internal abstract record ClientFrame
         return texts == 1 && addresses <= 1;
     }
 
-    /// <summary>What the client calls a room, behind the mark of its kind. A public room that is named like one of the others has no legal name, and is refused as such.</summary>
+    /// <summary>
+    /// Returns the room's address: the client's name for it, prefixed with the character for its kind. Returns null if
+    /// no room is named.
+    /// </summary>
+    /// <remarks>
+    /// A public room whose name starts with such a prefix gets the empty address, which is later rejected as an invalid
+    /// name.
+    /// </remarks>
     public static string? AddressOf(JsonElement of) =>
         TextOf(of, "room") is { } room ? (RoomKey.KindOf(room) == RoomKind.Public ? room : "")
         : TextOf(of, "conference") is { } conference ? ConferenceKey.Of(conference)
@@ -290,7 +318,10 @@ internal abstract record ClientFrame
     public static string? TextOf(JsonElement of, string name) =>
         of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 
-    /// <summary>The number, <paramref name="absent"/> where the field is missing, null where it is something else.</summary>
+    /// <summary>
+    /// Returns an integer field, <paramref name="absent"/> if the field is missing or null, or null if it is not an
+    /// integer.
+    /// </summary>
     public static long? NumberOf(JsonElement of, string name, long absent)
     {
         if (!of.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)

@@ -5,7 +5,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Which address a command of the client protocol takes.</summary>
+/// <summary>The kind of room address that a command of the client protocol requires.</summary>
 internal enum Addressee
 {
     Nobody,
@@ -17,29 +17,38 @@ internal enum Addressee
     Conference,
 }
 
-/// <summary>Maps one <c>cmd</c> of the client protocol to a request. One without a subclass needs the state of its connection.</summary>
-/// <param name="to">The address that it takes.</param>
-/// <param name="lacks">Says which fields a frame lacks, to follow "NAME needs"; null if it has all.</param>
+/// <summary>
+/// Maps one <c>cmd</c> of the client protocol to a request. Commands that need the state of their connection use this
+/// base class directly, and the session handles them by name.
+/// </summary>
+/// <param name="to">The kind of address that the command requires.</param>
+/// <param name="lacks">
+/// Describes the fields that a frame is missing, as text that completes "NAME needs ..."; returns null if none is
+/// missing.
+/// </param>
 internal class CommandBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks = null)
 {
     public Addressee To { get; } = to;
 
-    /// <summary>What is wrong with the frame's shape. The dispatcher validates the values.</summary>
+    /// <summary>
+    /// Returns a rejection if the address or a required field is missing; otherwise null. The dispatcher validates the
+    /// values.
+    /// </summary>
     public Rejection? Check(ClientFrame.Command frame)
     {
         var isConference = frame.Room is not null && ConferenceKey.Is(frame.Room);
-        var fault = To switch
+        var error = To switch
         {
             Addressee.Conference when !isConference => $"{frame.Name} needs a conference.",
             Addressee.ChatRoom when isConference => $"There is no {frame.Name} in a conference.",
             Addressee.Room or Addressee.ChatRoom when frame.Room is null => $"{frame.Name} needs a room.",
             _ => lacks?.Invoke(frame) is { } missing ? $"{frame.Name} needs {missing}." : null,
         };
-        return fault is null ? null : new Rejection(Rejection.BadCommand, fault);
+        return error is null ? null : new Rejection(Rejection.BadCommand, error);
     }
 }
 
-/// <summary>A command that changes a room. It is ordered, and takes effect at most once.</summary>
+/// <summary>Binds a command that changes a room. Such a command is ordered, and takes effect at most once.</summary>
 internal sealed class RoomBinding(
     Addressee to,
     Func<string, ClientFrame.Command, RoomCommand> command,
@@ -49,19 +58,21 @@ internal sealed class RoomBinding(
     public RoomCommand CommandOf(string user, ClientFrame.Command frame) => command(user, frame);
 }
 
-/// <summary>A request that a client may repeat without harm.</summary>
+/// <summary>Binds an unordered request that a client can safely retry.</summary>
 internal abstract class QueryBinding(Addressee to, Func<ClientFrame.Command, string?>? lacks)
     : CommandBinding(to, lacks)
 {
-    /// <summary>Its answer may be large, so a connection reads one at a time.</summary>
+    /// <summary>True if the reply may be large. A connection runs such queries one at a time.</summary>
     public bool IsPage { get; init; }
 
     public abstract Request RequestOf(string? room, ClientFrame.Command frame);
 
-    /// <summary>Dispatches what <see cref="RequestOf"/> gave, and returns the answer's frame.</summary>
+    /// <summary>Dispatches a request from <see cref="RequestOf"/>, and returns the encoded reply frame.</summary>
     public abstract Task<byte[]> AnswerAsync(Request request, QueryContext context);
 
-    /// <summary>Dispatches what <see cref="RequestOf"/> gave, and returns what writes the answer's fields.</summary>
+    /// <summary>
+    /// Dispatches a request from <see cref="RequestOf"/>, and returns a delegate that writes the reply's fields.
+    /// </summary>
     public abstract ValueTask<Result<Action<Utf8JsonWriter>>> FieldsAsync(Request request, QueryContext context);
 }
 
@@ -94,5 +105,7 @@ internal sealed class QueryBinding<T>(
     }
 }
 
-/// <summary>Who asked, by which frame.</summary>
+/// <summary>
+/// The context of a query: the dispatcher that runs it, the caller, and the command that the caller sent.
+/// </summary>
 internal sealed record QueryContext(CommandDispatcher Dispatcher, Caller Caller, ClientFrame.Command Frame);

@@ -11,60 +11,70 @@ using To = ActorCluster.Gateway.Addressee;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>All commands of the client protocol (docs/client-protocol.md, "Commands").</summary>
+/// <summary>
+/// The table that maps each command name of the client protocol to its <see cref="CommandBinding"/>. See "Commands" in
+/// docs/client-protocol.md.
+/// </summary>
 internal static class CommandBindings
 {
-    private static readonly Dictionary<string, CommandBinding> s_all = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, CommandBinding> s_bindings = new(StringComparer.Ordinal)
     {
-        ["create"] = new RoomBinding(To.Room, Create),
+        ["create"] = new RoomBinding(To.Room, BindCreate),
         ["join"] = new RoomBinding(
             To.Room,
             (user, _) => new JoinCommand(user) { IsAttended = true },
-            f => f.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null
+            frame => frame.Fields.Newest > GatewayLimits.ListMax ? $"a newest of {GatewayLimits.ListMax} at most" : null
         ),
         ["leave"] = new RoomBinding(To.Room, (user, _) => new LeaveCommand(user)),
-        ["say"] = new RoomBinding(To.Room, Say, f =>
-            f.Text is null && !f.Fields.IsStreamed ? "a text; the empty text is legal" : null
+        ["say"] = new RoomBinding(To.Room, BindSay, frame =>
+            frame.Text is null && !frame.Fields.IsStreamed ? "a text; the empty text is legal" : null
         ),
         ["append"] = new QueryBinding<Nothing>(
             To.ChatRoom,
-            (room, f) => new AppendRequest(room!, f.Fields.Seq, f.Fields.Piece, f.Text ?? "", f.Fields.IsLast),
-            lacks: Seq
+            (room, frame) =>
+                new AppendRequest(room!, frame.Fields.Seq, frame.Fields.Piece, frame.Text ?? "", frame.Fields.IsLast),
+            lacks: RequireSeq
         ),
         ["stopMessage"] = new RoomBinding(
             To.ChatRoom,
-            (user, f) => new EndStreamCommand(user, f.Fields.Seq, StreamState.Stopped),
-            Seq
+            (user, frame) => new EndStreamCommand(user, frame.Fields.Seq, StreamState.Stopped),
+            RequireSeq
         ),
         ["edit"] = new RoomBinding(
             To.ChatRoom,
-            (user, f) => new EditCommand(user, f.Fields.Seq, f.Text!) { Data = f.Fields.Data },
-            SeqAndText
+            (user, frame) => new EditCommand(user, frame.Fields.Seq, frame.Text!) { Data = frame.Fields.Data },
+            RequireSeqAndText
         ),
-        ["delete"] = new RoomBinding(To.Room, (user, f) => new DeleteCommand(user, f.Fields.Seq), Seq),
+        ["delete"] = new RoomBinding(To.Room, (user, frame) => new DeleteCommand(user, frame.Fields.Seq), RequireSeq),
         ["react"] = new RoomBinding(
             To.ChatRoom,
-            (user, f) => new ReactCommand(user, f.Fields.Seq, f.Text!, f.Fields.IsOff),
-            SeqAndText
+            (user, frame) => new ReactCommand(user, frame.Fields.Seq, frame.Text!, frame.Fields.IsOff),
+            RequireSeqAndText
         ),
-        ["pinMessage"] = new RoomBinding(To.ChatRoom, (user, f) => new PinCommand(user, f.Fields.Seq), Seq),
+        ["pinMessage"] = new RoomBinding(
+            To.ChatRoom,
+            (user, frame) => new PinCommand(user, frame.Fields.Seq),
+            RequireSeq
+        ),
         ["unpinMessage"] = new RoomBinding(
             To.ChatRoom,
-            (user, f) => new PinCommand(user, f.Fields.Seq, IsOff: true),
-            Seq
+            (user, frame) => new PinCommand(user, frame.Fields.Seq, IsOff: true),
+            RequireSeq
         ),
         ["pinnedMessages"] = new QueryBinding<MessagePage>(
             To.ChatRoom,
-            (room, f) => new PinnedMessagesRequest(room!, f.Fields.Before),
+            (room, frame) => new PinnedMessagesRequest(room!, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
             IsPage = true,
         },
-        ["do"] = new RoomBinding(To.Room, Act, f =>
-            f.Conference is null && f.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null
+        ["do"] = new RoomBinding(To.Room, BindAction, frame =>
+            frame.Conference is null && frame.Fields.Act is null ? $"an act: {RoomFields.Acts}" : null
         ),
-        ["setData"] = new RoomBinding(To.ChatRoom, (user, f) => new SetDataCommand(user, f.Fields.Type, f.Fields.Data)),
+        ["setData"] = new RoomBinding(To.ChatRoom, (user, frame) =>
+            new SetDataCommand(user, frame.Fields.Type, frame.Fields.Data)
+        ),
         ["info"] = new QueryBinding<RoomInfo?>(
             To.ChatRoom,
             (room, _) => new RoomInfoRequest(room!),
@@ -72,15 +82,15 @@ internal static class CommandBindings
         ),
         ["read"] = new QueryBinding<Nothing>(
             To.Room,
-            (room, f) => new ReadUpToRequest(room!, f.Fields.Seq),
-            lacks: Seq
+            (room, frame) => new ReadUpToRequest(room!, frame.Fields.Seq),
+            lacks: RequireSeq
         ),
         ["typing"] = new(To.ChatRoom),
         ["focus"] = new(To.RoomOrNobody),
-        ["history"] = new(To.Room, HistoryRange),
+        ["history"] = new(To.Room, RequireHistoryRange),
         ["search"] = new QueryBinding<MessagePage>(
             To.RoomOrNobody,
-            (room, f) => new SearchRequest(room, QueryOf(f), f.Limit, f.Fields.Before),
+            (room, frame) => new SearchRequest(room, BindSearchQuery(frame), frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
@@ -88,7 +98,7 @@ internal static class CommandBindings
         },
         ["mentions"] = new QueryBinding<MessagePage>(
             To.Nobody,
-            (_, f) => new MentionsRequest(f.Limit, f.Fields.Before),
+            (_, frame) => new MentionsRequest(frame.Limit, frame.Fields.Before),
             RoomFrames.WritePage
         )
         {
@@ -96,13 +106,13 @@ internal static class CommandBindings
         },
         ["directory"] = new QueryBinding<DirectoryPage>(
             To.Nobody,
-            (_, f) => new DirectoryRequest(f.Text ?? "", f.Fields.Behind, f.Limit),
+            (_, frame) => new DirectoryRequest(frame.Text ?? "", frame.Fields.Behind, frame.Limit),
             (json, page, _) => WriteDirectory(json, page)
         )
         {
             IsPage = true,
         },
-        ["block"] = new RoomBinding(To.ChatRoom, (user, f) => new BlockCommand(user, f.Fields.IsOff)),
+        ["block"] = new RoomBinding(To.ChatRoom, (user, frame) => new BlockCommand(user, frame.Fields.IsOff)),
         ["blocked"] = new QueryBinding<IReadOnlyList<string>>(
             To.Nobody,
             (_, _) => new BlockedUsersRequest(),
@@ -110,44 +120,46 @@ internal static class CommandBindings
         ),
         ["members"] = new QueryBinding<IReadOnlyList<RoomMember>>(
             To.Room,
-            (room, f) => new MembersRequest(room!, f.Fields.Behind, f.Limit) { Invited = f.Fields.Invited },
+            (room, frame) =>
+                new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
             (json, members, _) => RoomFrames.WriteMembers(json, members)
         ),
-        ["attach"] = new(To.ChatRoom, f => f.Fields.Bytes < 0 ? "bytes, the length of the file" : null),
-        ["file"] = new(To.ChatRoom, f =>
-            RoomFile.IsId(f.Fields.File) ? null : "the id of one, as the message that carries it has it"
+        ["attach"] = new(To.ChatRoom, frame => frame.Fields.Bytes < 0 ? "bytes, the length of the file" : null),
+        ["file"] = new(To.ChatRoom, frame =>
+            RoomFile.IsId(frame.Fields.File) ? null : "the id of one file, as given in the message that carries it"
         ),
         ["rooms"] = new QueryBinding<OwnRoomsPage>(
             To.Nobody,
-            (_, f) => new OwnRoomsRequest(Math.Max(0, f.After)),
-            WriteOwn
+            (_, frame) => new OwnRoomsRequest(Math.Max(0, frame.After)),
+            WriteOwnRooms
         )
         {
             IsPage = true,
         },
         ["presence"] = new QueryBinding<IReadOnlyList<PersonPresence>>(
             To.Nobody,
-            (_, f) => new PresenceQuery(f.Users) { Unknown = f.Unknown.Length },
+            (_, frame) => new PresenceQuery(frame.Users) { Unknown = frame.Unknown.Length },
             WriteOnline
         ),
         ["users"] = new QueryBinding<IReadOnlyList<UserProfile>>(
             To.Nobody,
-            (_, f) => new UsersRequest(f.Users, f.Text, f.Limit) { Unknown = f.Unknown.Length },
+            (_, frame) => new UsersRequest(frame.Users, frame.Text, frame.Limit) { Unknown = frame.Unknown.Length },
             (json, profiles, _) => UserFrames.WriteProfiles(json, profiles)
         ),
         ["renew"] = new(To.Nobody),
         ["status"] = new QueryBinding<Nothing>(
             To.Nobody,
-            (_, f) => new StatusRequest(f.Fields.Show!.Value, f.Text ?? ""),
-            lacks: f => f.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
+            (_, frame) => new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? ""),
+            lacks: frame =>
+                frame.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
         ),
-        ["watch"] = new(To.Nobody, Watched),
+        ["watch"] = new(To.Nobody, RequireWatchableUsers),
         ["ping"] = new(To.Nobody),
-        ["schedule"] = new RoomBinding(To.Conference, (user, f) =>
-            new ConferenceCommand.Schedule(user, f.Conference!.Plan!)
+        ["schedule"] = new RoomBinding(To.Conference, (user, frame) =>
+            new ConferenceCommand.Schedule(user, frame.Conference!.Plan!)
         ),
-        ["reschedule"] = new RoomBinding(To.Conference, (user, f) =>
-            new ConferenceCommand.Reschedule(user, f.Conference!.Plan!.Starts)
+        ["reschedule"] = new RoomBinding(To.Conference, (user, frame) =>
+            new ConferenceCommand.Reschedule(user, frame.Conference!.Plan!.Starts)
         ),
         ["state"] = new QueryBinding<(ConferenceState State, MembershipStatus Status)>(
             To.Conference,
@@ -156,7 +168,7 @@ internal static class CommandBindings
         ),
         ["guestLink"] = new QueryBinding<(string Token, DateTimeOffset Expires)>(
             To.Conference,
-            GuestLinkOf,
+            BindGuestLink,
             WriteGuestLink
         ),
         ["publish"] = MediaCall(),
@@ -171,24 +183,28 @@ internal static class CommandBindings
     };
 
     public static Rejection Unknown { get; } =
-        new(Rejection.BadCommand, "Unknown cmd. The client protocol lists all, such as join, say and history.");
+        new(
+            Rejection.BadCommand,
+            "Unknown cmd. The client protocol lists all commands, such as join, say and history."
+        );
 
     public static Rejection BadRoomName { get; } =
         new(
             "BadRoomName",
-            $"A room's name has 1 to {ChatNames.CharactersMax} characters, no control characters, and something to see in it."
+            $"A room name must have 1 to {ChatNames.CharactersMax} characters, "
+                + "at least one of them visible, and no control characters."
         );
 
-    public static CommandBinding? Find(string name) => s_all.GetValueOrDefault(name);
+    public static CommandBinding? Find(string name) => s_bindings.GetValueOrDefault(name);
 
     private static QueryBinding<MediaReply> MediaCall() =>
         new(
             To.Conference,
-            (room, f) => new MediaCallRequest(room!, f.Media!),
+            (room, frame) => new MediaCallRequest(room!, frame.Media!),
             (json, reply, _) => MediaFields.Write(json, reply)
         );
 
-    private static CreateCommand Create(string user, ClientFrame.Command frame) =>
+    private static CreateCommand BindCreate(string user, ClientFrame.Command frame) =>
         new(user)
         {
             IsAttended = true,
@@ -198,7 +214,7 @@ internal static class CommandBindings
             Data = frame.Fields.Data,
         };
 
-    private static SayCommand Say(string user, ClientFrame.Command frame) =>
+    private static SayCommand BindSay(string user, ClientFrame.Command frame) =>
         new(user, frame.Text ?? "")
         {
             Reply = frame.Fields.Reply,
@@ -208,12 +224,12 @@ internal static class CommandBindings
             IsStreamed = frame.Fields.IsStreamed,
         };
 
-    private static RoomCommand Act(string user, ClientFrame.Command frame) =>
+    private static RoomCommand BindAction(string user, ClientFrame.Command frame) =>
         frame.Conference is { } conference
             ? new ConferenceCommand.Do(user, conference.Act, conference.Whom, conference.Media)
             : new ManageCommand(user, frame.Fields.Act!.Value, frame.Fields.Whom, frame.Text ?? "");
 
-    private static MessageQuery QueryOf(ClientFrame.Command frame) =>
+    private static MessageQuery BindSearchQuery(ClientFrame.Command frame) =>
         new(frame.Text ?? "")
         {
             Author = frame.Fields.Author,
@@ -222,7 +238,7 @@ internal static class CommandBindings
             Until = frame.Fields.Until,
         };
 
-    private static GuestLinkRequest GuestLinkOf(string? room, ClientFrame.Command frame) =>
+    private static GuestLinkRequest BindGuestLink(string? room, ClientFrame.Command frame) =>
         new(
             room!,
             frame.Fields.Until == long.MaxValue
@@ -235,16 +251,16 @@ internal static class CommandBindings
     private static void WriteGuestLink(
         Utf8JsonWriter json,
         (string Token, DateTimeOffset Expires) link,
-        QueryContext asked
+        QueryContext context
     )
     {
         json.WriteString("token", link.Token);
         json.WriteNumber("until", link.Expires.ToUnixTimeMilliseconds());
     }
 
-    private static void WriteOwn(Utf8JsonWriter json, OwnRoomsPage page, QueryContext asked)
+    private static void WriteOwnRooms(Utf8JsonWriter json, OwnRoomsPage page, QueryContext context)
     {
-        RoomFrames.WriteOwn(json, page.Rooms, asked.Caller.User);
+        RoomFrames.WriteOwn(json, page.Rooms, context.Caller.User);
         if (page.Next > 0)
             json.WriteNumber("after", page.Next);
     }
@@ -256,37 +272,42 @@ internal static class CommandBindings
             json.WriteString("behind", page.Next);
     }
 
-    private static string? Seq(ClientFrame.Command frame) => frame.Fields.Seq == 0 ? "the seq of a message" : null;
+    private static string? RequireSeq(ClientFrame.Command frame) =>
+        frame.Fields.Seq == 0 ? "the seq of a message" : null;
 
-    private static string? SeqAndText(ClientFrame.Command frame) =>
+    private static string? RequireSeqAndText(ClientFrame.Command frame) =>
         frame.Fields.Seq == 0 || frame.Text is null ? "the seq of a message, and a text" : null;
 
-    private static string? HistoryRange(ClientFrame.Command frame) =>
-        frame.Limit is < 1 or > GatewayLimits.ListMax ? $"a limit of 1 to {GatewayLimits.ListMax}"
-        : (frame.After < 0) == (frame.Fields.Before == 0) ? "an after of 0 or more, or a before of 1 or more"
-        : null;
+    private static string? RequireHistoryRange(ClientFrame.Command frame)
+    {
+        if (frame.Limit is < 1 or > GatewayLimits.ListMax)
+            return $"a limit of 1 to {GatewayLimits.ListMax}";
+        var hasAfter = frame.After >= 0;
+        var hasBefore = frame.Fields.Before != 0;
+        return hasAfter == hasBefore ? "an after of 0 or more, or a before of 1 or more" : null;
+    }
 
-    private static string? Watched(ClientFrame.Command frame) =>
+    private static string? RequireWatchableUsers(ClientFrame.Command frame) =>
         frame.Users.Length > GatewayLimits.WatchedMax || !frame.Users.All(ChatNames.IsUser)
             ? $"{GatewayLimits.WatchedMax} users at most, each with a name that can be one"
             : null;
 
-    private static void WriteOnline(Utf8JsonWriter json, IReadOnlyList<PersonPresence> people, QueryContext asked)
+    private static void WriteOnline(Utf8JsonWriter json, IReadOnlyList<PersonPresence> presences, QueryContext context)
     {
         json.WriteStartArray("online");
-        foreach (var person in people.Where(person => person.IsOnline))
-            json.WriteStringValue(person.User);
+        foreach (var presence in presences.Where(presence => presence.IsOnline))
+            json.WriteStringValue(presence.User);
         json.WriteEndArray();
-        UserFrames.WriteUnknown(json, asked.Frame.Unknown);
+        UserFrames.WriteUnknown(json, context.Frame.Unknown);
     }
 
     private static void WriteState(
         Utf8JsonWriter json,
-        (ConferenceState State, MembershipStatus Status) known,
-        QueryContext asked
+        (ConferenceState State, MembershipStatus Status) conference,
+        QueryContext context
     )
     {
-        ConferenceFrames.WriteState(json, known.State, known.Status, asked.Caller.User);
-        MediaFields.Write(json, asked.Dispatcher.Media?.IceServersFor(asked.Caller.User) ?? []);
+        ConferenceFrames.WriteState(json, conference.State, conference.Status, context.Caller.User);
+        MediaFields.Write(json, context.Dispatcher.Media?.IceServersFor(context.Caller.User) ?? []);
     }
 }

@@ -4,45 +4,46 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The fields that only a conference's commands have.</summary>
-/// <param name="Plan">With <c>schedule</c>.</param>
-/// <param name="Act">With <c>do</c>.</param>
-/// <param name="Whom">To whom; empty for himself.</param>
-/// <param name="Media">What is sent.</param>
+/// <summary>The command fields that are specific to conferences.</summary>
+/// <param name="Plan">The settings in <c>schedule</c> and <c>reschedule</c>; null for <c>do</c>.</param>
+/// <param name="Act">The action of a <c>do</c> command.</param>
+/// <param name="Whom">The participant that the action applies to (the <c>whom</c> field); empty for the caller.</param>
+/// <param name="Media">The kinds of media in the <c>media</c> field.</param>
 internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act, string Whom, MediaKinds Media)
 {
-    private static readonly string s_acts = EnumNames.All<ConferenceAct>();
+    private static readonly string s_actionNames = EnumNames.All<ConferenceAct>();
 
-    /// <summary>Reads them; null with the reason where one cannot be.</summary>
-    public static ConferenceFields? Parse(JsonElement root, string command, out string why)
+    /// <summary>Parses the fields. Returns null and an error message if one of them is invalid.</summary>
+    public static ConferenceFields? Parse(JsonElement root, string command, out string error)
     {
-        why = "";
-        if (!TryMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media))
-            why = "media is a list of audio, camera and screen.";
+        error = "";
+        if (!TryReadMedia(root, command == "schedule" ? MediaKinds.All : MediaKinds.None, out var media))
+            error = "media is a list of audio, camera and screen.";
         else if (command is "schedule" or "reschedule")
-            return Schedule(root, media, out why);
-        else if (!TryText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act)
-            why = $"act is one of {s_acts}.";
-        else if (!TryText(root, "whom", out var whom))
-            why = "whom is no text.";
+            return ParsePlan(root, media, out error);
+        else if (!TryReadText(root, "act", out var name) || EnumNames.Find<ConferenceAct>(name) is not { } act)
+            error = $"act is one of {s_actionNames}.";
+        else if (!TryReadText(root, "whom", out var whom))
+            error = "whom must be a string.";
         else if (whom.Length > 0 && !GatewayLimits.IsName(whom))
-            why = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
+            error = $"whom has 1 to {GatewayLimits.RoomNameCharacters} characters and no control characters.";
         else
             return new ConferenceFields(null, act, whom, media);
         return null;
     }
 
-    private static ConferenceFields? Schedule(JsonElement root, MediaKinds media, out string why)
+    private static ConferenceFields? ParsePlan(JsonElement root, MediaKinds media, out string error)
     {
-        why =
-            "starts is a time in ms since 1970, expected and peopleMax are numbers, lobby and webinar are true or false.";
+        error =
+            "starts is a time in ms since 1970, expected and peopleMax are numbers, "
+            + "lobby and webinar are true or false.";
         if (
-            !TryNumber(root, "starts", -1, out var starts)
-            || !TryNumber(root, "expected", 0, out var expected)
-            || !TryNumber(root, "peopleMax", Conference.PeopleMax, out var peopleMax)
+            !TryReadNumber(root, "starts", -1, out var starts)
+            || !TryReadNumber(root, "expected", 0, out var expected)
+            || !TryReadNumber(root, "peopleMax", Conference.PeopleMax, out var peopleMax)
         )
             return null;
-        if (!TryFlag(root, "lobby", out var hasLobby) || !TryFlag(root, "webinar", out var isWebinar))
+        if (!TryReadFlag(root, "lobby", out var hasLobby) || !TryReadFlag(root, "webinar", out var isWebinar))
             return null;
         if (starts < -1 || starts > DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())
             return null;
@@ -55,18 +56,18 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             HasLobby = hasLobby,
             IsWebinar = isWebinar,
         };
-        why = plan.Fault() ?? "";
-        return why.Length > 0 ? null : new ConferenceFields(plan, default, "", media);
+        error = plan.Fault() ?? "";
+        return error.Length > 0 ? null : new ConferenceFields(plan, default, "", media);
     }
 
-    private static bool TryFlag(JsonElement root, string name, out bool isSet)
+    private static bool TryReadFlag(JsonElement root, string name, out bool isSet)
     {
         var kind = root.TryGetProperty(name, out var value) ? value.ValueKind : JsonValueKind.Null;
         isSet = kind == JsonValueKind.True;
         return kind is JsonValueKind.True or JsonValueKind.False or JsonValueKind.Null;
     }
 
-    private static bool TryText(JsonElement root, string name, out string text)
+    private static bool TryReadText(JsonElement root, string name, out string text)
     {
         text = "";
         if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
@@ -77,7 +78,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
         return true;
     }
 
-    private static bool TryNumber(JsonElement root, string name, long absent, out long number)
+    private static bool TryReadNumber(JsonElement root, string name, long absent, out long number)
     {
         number = absent;
         return !root.TryGetProperty(name, out var value)
@@ -85,7 +86,7 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             || (value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out number));
     }
 
-    private static bool TryMedia(JsonElement root, MediaKinds absent, out MediaKinds media)
+    private static bool TryReadMedia(JsonElement root, MediaKinds absent, out MediaKinds media)
     {
         media = absent;
         if (!root.TryGetProperty("media", out var list) || list.ValueKind == JsonValueKind.Null)

@@ -4,45 +4,45 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the server's frames say of conferences (docs/client-protocol.md).</summary>
+/// <summary>Writes the conference fields of server frames. See docs/client-protocol.md.</summary>
 internal static class ConferenceFrames
 {
-    /// <summary>The answer to <c>state</c>.</summary>
-    public static void WriteState(Utf8JsonWriter w, ConferenceState state, MembershipStatus status, string user)
+    /// <summary>Writes the reply to the <c>state</c> query, with the media server of the given user.</summary>
+    public static void WriteState(Utf8JsonWriter json, ConferenceState state, MembershipStatus status, string user)
     {
-        w.WriteNumber("head", status.Head);
-        w.WriteStartObject("state");
-        ConferenceJson.WritePlan(w, state.Plan);
-        w.WriteBoolean("locked", state.IsLocked);
-        w.WriteBoolean("ended", state.HasEnded);
+        json.WriteNumber("head", status.Head);
+        json.WriteStartObject("state");
+        ConferenceJson.WritePlan(json, state.Plan);
+        json.WriteBoolean("locked", state.IsLocked);
+        json.WriteBoolean("ended", state.HasEnded);
         if (state.IsPinned)
-            w.WriteBoolean("pinned", true);
+            json.WriteBoolean("pinned", true);
         if (state.Plan.IsWebinar)
-            w.WriteNumber("members", status.Members);
-        ConferenceJson.WritePlace(w, state.ServerOf(user) ?? state.Media);
-        w.WriteStartArray("hosts");
-        foreach (var person in state.People.Where(p => p.IsHost))
-            w.WriteStringValue(person.Name);
-        w.WriteEndArray();
-        w.WriteStartArray("people");
-        foreach (var person in state.People.Where(p => p.Standing == PersonStanding.Here))
+            json.WriteNumber("members", status.Members);
+        ConferenceJson.WritePlace(json, state.ServerOf(user) ?? state.Media);
+        json.WriteStartArray("hosts");
+        foreach (var participant in state.People.Where(p => p.IsHost))
+            json.WriteStringValue(participant.Name);
+        json.WriteEndArray();
+        json.WriteStartArray("people");
+        foreach (var participant in state.People.Where(p => p.Standing == PersonStanding.Here))
         {
-            w.WriteStartObject();
-            w.WriteString("user", person.Name);
-            if (person.IsMuted)
-                w.WriteBoolean("muted", true);
-            if (person.HasHandUp)
-                w.WriteBoolean("hand", true);
-            if (person.IsOnStage)
-                w.WriteBoolean("stage", true);
-            ConferenceJson.WriteMedia(w, person.Sends);
-            w.WriteEndObject();
+            json.WriteStartObject();
+            json.WriteString("user", participant.Name);
+            if (participant.IsMuted)
+                json.WriteBoolean("muted", true);
+            if (participant.HasHandUp)
+                json.WriteBoolean("hand", true);
+            if (participant.IsOnStage)
+                json.WriteBoolean("stage", true);
+            ConferenceJson.WriteMedia(json, participant.Sends);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
-        w.WriteStartArray("waiting");
-        foreach (var person in state.People.Where(p => p.Standing == PersonStanding.Waiting))
-            w.WriteStringValue(person.Name);
-        w.WriteEndArray();
-        w.WriteEndObject();
+        json.WriteEndArray();
+        json.WriteStartArray("waiting");
+        foreach (var participant in state.People.Where(p => p.Standing == PersonStanding.Waiting))
+            json.WriteStringValue(participant.Name);
+        json.WriteEndArray();
+        json.WriteEndObject();
     }
 }

@@ -4,9 +4,11 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The fields of the commands for the application's entities (docs/client-protocol.md, "Entities").</summary>
-/// <param name="Kind">As the client gave it.</param>
-/// <param name="Id">The entity's.</param>
+/// <summary>
+/// The fields of the commands for the application's entities. See "Entities" in docs/client-protocol.md.
+/// </summary>
+/// <param name="Kind">The name of the entity kind, as the client sent it.</param>
+/// <param name="Id">The entity's id.</param>
 internal sealed record EntityFields(string Kind, string Id)
 {
     public const string Send = "entityCommand";
@@ -14,19 +16,24 @@ internal sealed record EntityFields(string Kind, string Id)
     public const string Follow = "follow";
     public const string Unfollow = "unfollow";
 
-    /// <summary>With <see cref="Send"/>.</summary>
+    /// <summary>The name and data of the entity command. Set only for <see cref="Send"/>.</summary>
     public NamedJson Command { get; private init; }
 
-    /// <summary>With <see cref="Follow"/>: the client's cursor, and the time of the event there or 0.</summary>
+    /// <summary>
+    /// The last sequence number that the client has seen, and the time of that event (0 if unknown). Set only for
+    /// <see cref="Follow"/>.
+    /// </summary>
     public (long After, long At) Cursor { get; private init; }
 
-    /// <summary>With <see cref="Unfollow"/>: the id of the command that began the stream.</summary>
+    /// <summary>The id of the command that opened the stream. Set only for <see cref="Unfollow"/>.</summary>
     public long Stream { get; private init; }
 
     public static bool AreOf(string command) => command is Send or State or Follow or Unfollow;
 
-    /// <summary>The fields, or what the command needs and lacks.</summary>
-    public static (EntityFields? Fields, string? Lacks) Parse(JsonElement root, string command)
+    /// <summary>
+    /// Parses the fields. If one is missing or invalid, returns a description that completes "NAME needs ...".
+    /// </summary>
+    public static (EntityFields? Fields, string? Missing) Parse(JsonElement root, string command)
     {
         if (command == Unfollow)
         {

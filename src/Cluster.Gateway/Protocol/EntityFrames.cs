@@ -4,48 +4,52 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the server's frames say of the application's entities (docs/client-protocol.md, "Entities").</summary>
+/// <summary>
+/// Encodes the server frames for the application's entities. See "Entities" in docs/client-protocol.md.
+/// </summary>
 internal static class EntityFrames
 {
-    public static byte[] State(long id, long seq, byte[] state) => ServerFrames.Ok(id, w =>
+    public static byte[] State(long id, long seq, byte[] state) => ServerFrames.Ok(id, writer =>
         {
-            w.WriteNumber("seq", seq);
-            WriteData(w, state);
+            writer.WriteNumber("seq", seq);
+            WriteData(writer, state);
         });
 
-    public static byte[] Following(long id, long after, long at) => ServerFrames.Ok(id, w =>
+    /// <summary>Encodes the reply to <c>follow</c>, with the position after which the stream starts.</summary>
+    public static byte[] Following(long id, long after, long at) => ServerFrames.Ok(id, writer =>
         {
-            w.WriteNumber("after", after);
+            writer.WriteNumber("after", after);
             if (at > 0)
-                w.WriteNumber("at", at);
+                writer.WriteNumber("at", at);
         });
 
     public static byte[] Event(long stream, JsonItem item) =>
-        ServerFrames.Write(w =>
+        ServerFrames.Write(writer =>
         {
-            w.WriteString("op", "event");
-            w.WriteNumber("id", stream);
-            w.WriteNumber("seq", item.Seq);
-            w.WriteNumber("at", item.AtUnixMs);
+            writer.WriteString("op", "event");
+            writer.WriteNumber("id", stream);
+            writer.WriteNumber("seq", item.Seq);
+            writer.WriteNumber("at", item.AtUnixMs);
             if (item.User is not null)
-                w.WriteString("user", item.User);
-            w.WriteString("name", item.Content.Name);
-            WriteData(w, item.Content.Json);
+                writer.WriteString("user", item.User);
+            writer.WriteString("name", item.Content.Name);
+            WriteData(writer, item.Content.Json);
         });
 
+    /// <summary>Encodes the frame that tells the client why the server has ended a stream.</summary>
     public static byte[] Unfollowed(long stream, Rejection reason) =>
-        ServerFrames.Write(w =>
+        ServerFrames.Write(writer =>
         {
-            w.WriteString("op", "unfollowed");
-            w.WriteNumber("id", stream);
-            w.WriteString("code", reason.Code);
-            w.WriteString("message", reason.Message);
-            w.WriteBoolean("retry", reason.RetryAfterMs is not null);
+            writer.WriteString("op", "unfollowed");
+            writer.WriteNumber("id", stream);
+            writer.WriteString("code", reason.Code);
+            writer.WriteString("message", reason.Message);
+            writer.WriteBoolean("retry", reason.RetryAfterMs is not null);
         });
 
-    private static void WriteData(Utf8JsonWriter w, byte[] json)
+    private static void WriteData(Utf8JsonWriter writer, byte[] json)
     {
-        w.WritePropertyName("data");
-        w.WriteRawValue(json, skipInputValidation: true);
+        writer.WritePropertyName("data");
+        writer.WriteRawValue(json, skipInputValidation: true);
     }
 }

@@ -4,26 +4,36 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The error codes of failures, for all transports.</summary>
+/// <summary>Maps exceptions to the error codes of the client protocol, for all transports.</summary>
 internal static class Failures
 {
-    /// <summary>For <see cref="Rejection.RetryAfterMs"/>: the client chooses the pause.</summary>
+    /// <summary>
+    /// The value of <see cref="Rejection.RetryAfterMs"/> that lets the client choose the retry delay.
+    /// </summary>
     public const int AnyPause = 0;
 
-    /// <summary>For an exception that is a bug. The command may have taken effect, and a retry is harmless.</summary>
-    public static Rejection Unexpected { get; } = Unavailable("The node failed at it; ask again.");
+    /// <summary>
+    /// The rejection for an unexpected exception. The command may have taken effect, and a retry is safe.
+    /// </summary>
+    public static Rejection Unexpected { get; } = Unavailable("The node failed to process the request; try again.");
 
-    /// <summary>Null for an exception that is a bug.</summary>
-    /// <param name="cause">What a request has thrown.</param>
-    /// <param name="isStoreAway">Clients then come back within a second of its return, and not all at the same moment.</param>
-    public static Rejection? Of(Exception cause, bool isStoreAway = false) =>
+    /// <summary>
+    /// Returns the rejection for an exception, or null if the exception is unexpected and indicates a bug.
+    /// </summary>
+    /// <param name="cause">The exception that a request has thrown.</param>
+    /// <param name="isDatabaseUnavailable">
+    /// True if the database is unavailable. The retry delay then spreads the clients out, and brings them back within a
+    /// second of the database's recovery.
+    /// </param>
+    public static Rejection? Of(Exception cause, bool isDatabaseUnavailable = false) =>
         cause switch
         {
             HostException failure => new(CodeOf(failure.Kind), failure.ForClients)
             {
-                RetryAfterMs = PauseOf(failure, isStoreAway),
+                RetryAfterMs = RetryDelayOf(failure, isDatabaseUnavailable),
             },
-            InvalidDataException => Unavailable(cause.Message), // Another node may run the newer release that wrote the event.
+            // Another node may run the newer release that wrote the unreadable event.
+            InvalidDataException => Unavailable(cause.Message),
             _ => null,
         };
 
@@ -33,9 +43,12 @@ internal static class Failures
     private static string CodeOf(HostFailure kind) =>
         (kind is HostFailure.NotStarted ? HostFailure.Unavailable : kind).ToString();
 
-    private static int? PauseOf(HostException failure, bool isStoreAway) =>
-        !failure.IsRetryable ? null
-        : isStoreAway ? Rejections.DatabaseUnavailable().RetryAfterMs
-        : failure.Kind is HostFailure.Busy ? Rejections.BusyForMs
-        : AnyPause;
+    private static int? RetryDelayOf(HostException failure, bool isDatabaseUnavailable)
+    {
+        if (!failure.IsRetryable)
+            return null;
+        if (isDatabaseUnavailable)
+            return Rejections.DatabaseUnavailable().RetryAfterMs;
+        return failure.Kind is HostFailure.Busy ? Rejections.BusyForMs : AnyPause;
+    }
 }

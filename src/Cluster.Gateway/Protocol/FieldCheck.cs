@@ -7,8 +7,8 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Finds the mistakes in a command's fields that would make it do something else than was asked. Other unknown fields are ignored,
-/// because released clients may send them.
+/// Finds mistakes in a command's fields that would make the command do something other than the client intended. Other
+/// unknown fields are ignored, because released clients may send them.
 /// </summary>
 internal sealed class FieldCheck
 {
@@ -19,7 +19,9 @@ internal sealed class FieldCheck
     private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "webinar", "media"];
     private static readonly string[] s_filters = ["since", "until", "author"];
 
-    /// <summary>The fields that each command reads beside its address. Any other command is not checked.</summary>
+    /// <summary>
+    /// The fields that each command reads besides its address. Commands that are not listed are not checked.
+    /// </summary>
     private static readonly Dictionary<string, string[]> s_fields = new(StringComparer.Ordinal)
     {
         ["create"] = ["title", "topic", "type", "data"],
@@ -56,99 +58,119 @@ internal sealed class FieldCheck
         ["Listen"] = ["after", "cursor"],
     };
 
-    private static readonly HashSet<string> s_known = [.. s_fields.Values.SelectMany(fields => fields)];
+    private static readonly HashSet<string> s_knownFields = [.. s_fields.Values.SelectMany(fields => fields)];
 
     private readonly ClientFrame.Command _command;
-    private readonly string[] _own;
+    private readonly string[] _commandFields;
 
-    /// <summary>The fields that are present, with their last values.</summary>
-    private readonly Dictionary<string, JsonElement> _given = new(StringComparer.Ordinal);
-    private readonly string? _repeated;
+    /// <summary>The fields that the client sent. For a duplicate field, the last value is kept.</summary>
+    private readonly Dictionary<string, JsonElement> _sentFields = new(StringComparer.Ordinal);
+    private readonly string? _duplicateField;
 
-    private FieldCheck(JsonElement root, ClientFrame.Command command, string[] own)
+    private FieldCheck(JsonElement root, ClientFrame.Command command, string[] commandFields)
     {
         _command = command;
-        _own = own;
+        _commandFields = commandFields;
         foreach (var field in root.EnumerateObject())
         {
             var name = field.Name;
-            var isRead = own.Contains(name) || Addresses.Contains(name);
-            if (isRead && _given.TryGetValue(name, out var earlier) && earlier.GetRawText() != field.Value.GetRawText())
-                _repeated = name;
-            _given[name] = field.Value;
+            var isRead = commandFields.Contains(name) || Addresses.Contains(name);
+            if (
+                isRead
+                && _sentFields.TryGetValue(name, out var earlier)
+                && earlier.GetRawText() != field.Value.GetRawText()
+            )
+                _duplicateField = name;
+            _sentFields[name] = field.Value;
         }
     }
 
-    /// <summary>The fields with a value that the command does not read.</summary>
-    private IEnumerable<string> Ignored =>
-        _given.Keys.Where(name =>
-            !_own.Contains(name)
+    /// <summary>The fields that have a value but that the command does not read.</summary>
+    private IEnumerable<string> IgnoredFields =>
+        _sentFields.Keys.Where(name =>
+            !_commandFields.Contains(name)
             && !s_envelope.Contains(name)
-            && (s_known.Contains(name) ? IsSet(name) : _given[name].ValueKind != JsonValueKind.Null)
+            && (s_knownFields.Contains(name) ? IsSet(name) : _sentFields[name].ValueKind != JsonValueKind.Null)
         );
 
     public static IReadOnlyList<string> FieldsOf(string command) => s_fields.GetValueOrDefault(command, []);
 
-    /// <summary>The first such mistake; null for none.</summary>
-    /// <param name="root">The fields as they were sent.</param>
-    /// <param name="command">What was read from them.</param>
+    /// <summary>Returns a message that describes the first mistake, or null if there is none.</summary>
+    /// <param name="root">The fields as the client sent them.</param>
+    /// <param name="command">The command that was parsed from those fields.</param>
     public static string? WhyNot(JsonElement root, ClientFrame.Command command) =>
-        s_fields.TryGetValue(command.Name, out var own) ? new FieldCheck(root, command, own).WhyNot() : null;
+        s_fields.TryGetValue(command.Name, out var commandFields)
+            ? new FieldCheck(root, command, commandFields).FindFirstMistake()
+            : null;
 
-    private string? WhyNot() =>
-        _repeated is not null
-            ? $"{_repeated} is given twice."
-            : WrongAddress() ?? FirstOf(_own.Where(_given.ContainsKey), WrongValue) ?? FirstOf(Ignored, WronglyIgnored);
+    private string? FindFirstMistake() =>
+        _duplicateField is not null
+            ? $"{_duplicateField} is given twice."
+            : CheckAddress()
+                ?? FirstMistakeIn(_commandFields.Where(_sentFields.ContainsKey), CheckValue)
+                ?? FirstMistakeIn(IgnoredFields, CheckIgnoredField);
 
-    private static string? FirstOf(IEnumerable<string> names, Func<string, string?> fault) =>
-        names.Select(fault).FirstOrDefault(why => why is not null);
+    private static string? FirstMistakeIn(IEnumerable<string> names, Func<string, string?> check) =>
+        names.Select(check).FirstOrDefault(mistake => mistake is not null);
 
     private string ValueOf(string name) =>
-        _given.TryGetValue(name, out var value) && value.ValueKind != JsonValueKind.Null
+        _sentFields.TryGetValue(name, out var value) && value.ValueKind != JsonValueKind.Null
             ? value.GetRawText().Trim('"')
             : "";
 
     private bool IsSet(string name) => Mistakes.IsSet(ValueOf(name));
 
-    /// <summary>Only one address is read, or none where the HTTP path has it, so another would be passed over.</summary>
-    private string? WrongAddress()
+    /// <summary>
+    /// Reports a conflicting room address. Only one address field is read (none if the HTTP path names the room), so a
+    /// second one would be ignored.
+    /// </summary>
+    private string? CheckAddress()
     {
         if (_command.Room is "" || CommandBindings.Find(_command.Name) is { To: Addressee.Nobody })
             return null;
         string? first = null;
         foreach (var name in Addresses.Where(IsSet))
         {
-            if (_given[name].ValueKind != JsonValueKind.String)
-                return $"{name} is no text; it takes the name of a room.";
+            if (_sentFields[name].ValueKind != JsonValueKind.String)
+                return $"{name} must be a string with the name of a room.";
             if (first is not null)
                 return $"{first} and {name} both name a room; give one of them.";
-            if (_command.Room is { } room && !_given[name].ValueEquals(RoomKey.NameOf(room)))
+            if (_command.Room is { } room && !_sentFields[name].ValueEquals(RoomKey.NameOf(room)))
                 return $"{name} names another room.";
             first = name;
         }
         return null;
     }
 
-    /// <summary>For values that would be read as absent, or as another time.</summary>
-    private string? WrongValue(string name) =>
-        (name, _given[name].ValueKind) switch
+    /// <summary>Reports a value that would be read as absent, or a timestamp that is in the wrong unit.</summary>
+    private string? CheckValue(string name) =>
+        (name, _sentFields[name].ValueKind) switch
         {
-            ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text is no text.",
+            ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text must be a string.",
             ("off" or "invited" or "streamed" or "last" or "onlyMessages", not JsonValueKind.True) when IsSet(name) =>
                 $"{name} is true or false.",
-            ("since" or "until" or "starts", JsonValueKind.Number) when _given[name].TryGetInt64(out var number) =>
+            ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
                 Mistakes.OfTime(name, number),
             _ => null,
         };
 
-    private string? WronglyIgnored(string name)
+    /// <summary>Reports an unread field that the client probably expects to have an effect.</summary>
+    private string? CheckIgnoredField(string name)
     {
-        if (Array.Find(_own, field => !_given.ContainsKey(field) && Mistakes.IsMisspelling(name, field)) is { } meant)
-            return $"there is no field {Mistakes.Quoted(name)}; it is called {meant}.";
-        if (Essential() is { } essential && !_given.ContainsKey(essential))
-            return $"{essential} is missing, and {Mistakes.Quoted(name)} would be ignored. If that is meant, give {essential} as null.";
         if (
-            _own is [("after" or "before" or "behind") and var position, ..]
+            Array.Find(_commandFields, field =>
+                !_sentFields.ContainsKey(field) && Mistakes.IsMisspelling(name, field)
+            ) is
+            { } intended
+        )
+            return $"there is no field {Mistakes.Quoted(name)}; it is called {intended}.";
+        if (EssentialField() is { } essential && !_sentFields.ContainsKey(essential))
+            return $"{essential} is missing, and {Mistakes.Quoted(name)} would be ignored. "
+                + $"If that is meant, give {essential} as null.";
+
+        // A paged command lists its position field first.
+        if (
+            _commandFields is [("after" or "before" or "behind") and var position, ..]
             && Mistakes.IsPosition(name, ValueOf(name))
         )
             return $"{name} would be ignored; continue with {position}.";
@@ -167,8 +189,11 @@ internal sealed class FieldCheck
         };
     }
 
-    /// <summary>The field whose absence clears something, or turns the act on the caller; null for none.</summary>
-    private string? Essential() =>
+    /// <summary>
+    /// Returns the field whose absence would clear a value or apply the action to the caller; null if the command has
+    /// no such field.
+    /// </summary>
+    private string? EssentialField() =>
         _command switch
         {
             { Name: "setData" } => "data",

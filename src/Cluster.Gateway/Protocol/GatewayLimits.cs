@@ -3,30 +3,47 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Bounds of one client connection (docs/client-protocol.md).</summary>
+/// <summary>
+/// The fixed size limits, count limits and timeouts of client connections. See docs/client-protocol.md.
+/// </summary>
 internal static class GatewayLimits
 {
     public const int FrameBytes = 64 * 1024;
     public const int HelloBytes = 1024 * 1024;
+
+    /// <summary>The maximum number of commands of one connection that await a reply.</summary>
     public const int Unanswered = 128;
+
+    /// <summary>The number of malformed frames at which a connection is closed.</summary>
     public const int BadFrames = 10;
     public const int RoomNameCharacters = ChatNames.CharactersMax;
     public const int RoomsPerSession = 1000;
     public const int EntitiesPerSession = 100;
     public const int ListMax = 500;
 
-    /// <summary>A frame of items ends with the first item that takes it beyond this.</summary>
+    /// <summary>
+    /// The soft limit of an outgoing frame. A frame of items ends with the first item that takes it beyond this size.
+    /// </summary>
     public const int FrameBytesSoft = 256 * 1024;
 
+    /// <summary>The maximum number of users whose presence one connection can watch.</summary>
     public const int WatchedMax = 1000;
+
+    /// <summary>While more bytes than this are queued for a client, the server stops reading from it.</summary>
     public const int UnsentBytes = 1024 * 1024;
+
+    /// <summary>In a room with more members than this, consecutive joins and leaves are sent as one digest.</summary>
     public const int DigestAbove = 50;
 
-    /// <summary>Files on their way to this node at once: each has a piece in memory, or two parts for S3.</summary>
+    /// <summary>
+    /// The maximum number of concurrent uploads on a node. Each holds one chunk in memory, or two parts for S3.
+    /// </summary>
     public const int Uploads = 32;
     public const int UploadsPerUser = 3;
 
-    /// <summary>The same from here; pages show many pictures.</summary>
+    /// <summary>
+    /// The maximum number of concurrent downloads on a node. It is higher because a page may show many images.
+    /// </summary>
     public const int Downloads = 128;
     public const int DownloadsPerUser = 16;
 
@@ -37,13 +54,17 @@ internal static class GatewayLimits
     public static readonly TimeSpan DigestEvery = TimeSpan.FromSeconds(1);
     public static readonly TimeSpan TokenEvery = TimeSpan.FromMinutes(20);
 
-    /// <summary>Of a user.</summary>
+    /// <summary>Returns true if the string is a valid user name.</summary>
     public static bool IsName(string name) => ChatNames.IsUser(name);
 
-    /// <summary>An upload ends after so long without a byte, so that a dead connection does not keep its place.</summary>
+    /// <summary>
+    /// An upload is aborted after this long without data, so that a dead connection does not keep its slot.
+    /// </summary>
     public static readonly TimeSpan UploadSilence = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long an upload may take: 15 minutes, or as long as 200 KB a second need.</summary>
+    /// <summary>
+    /// Returns the timeout of an upload: the time that it takes at 200 KB per second, but at least 15 minutes.
+    /// </summary>
     public static TimeSpan UploadWithin(long bytes) =>
         TimeSpan.FromSeconds(Math.Clamp(bytes / 200_000, 15 * 60, (long)FileContents.WriteMax.TotalSeconds));
 }

@@ -3,17 +3,17 @@ using ActorCluster.Commands;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The fields of a page of history, for all transports.</summary>
+/// <summary>Writes the JSON fields of a page of room history, for all transports.</summary>
 internal static class HistoryFrames
 {
-    public static void Write(Utf8JsonWriter w, HistorySlice page)
+    public static void Write(Utf8JsonWriter json, HistorySlice page)
     {
-        w.WriteStartArray("items");
+        json.WriteStartArray("items");
         foreach (var item in page.Items)
-            w.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
-        w.WriteEndArray();
+            json.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
+        json.WriteEndArray();
         if (page.Begins > 0)
-            w.WriteNumber("begins", page.Begins);
-        w.WriteNumber("head", page.Head);
+            json.WriteNumber("begins", page.Begins);
+        json.WriteNumber("head", page.Head);
     }
 }

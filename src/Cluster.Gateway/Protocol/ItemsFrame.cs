@@ -2,41 +2,46 @@ using System.Buffers;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>An items frame that is being written or sent, in a buffer of the pool: most sessions are silent most of the time, and hold none.</summary>
+/// <summary>
+/// Builds an <c>items</c> frame in a pooled buffer. The buffer is held only while a frame is written or sent, because
+/// most sessions are idle most of the time.
+/// </summary>
 internal sealed class ItemsFrame
 {
-    private const int UsualBytes = 1024;
+    private const int InitialBufferBytes = 1024;
 
     private byte[] _buffer = [];
 
-    /// <summary>Bytes so far, 0 before the first item.</summary>
+    /// <summary>The number of bytes written so far; 0 before the first item.</summary>
     public int Length { get; private set; }
 
     public ReadOnlyMemory<byte> Bytes => _buffer.AsMemory(0, Length);
 
-    /// <param name="prefix">Beginning of the room's frames, written before the first item.</param>
-    /// <param name="item">JSON of an item.</param>
+    /// <summary>Appends an item to the frame.</summary>
+    /// <param name="prefix">The start of the room's frames, which is written before the first item.</param>
+    /// <param name="item">The item, encoded as JSON.</param>
     public void Add(byte[] prefix, byte[] item)
     {
         if (Length == 0)
-            Put(prefix);
+            Append(prefix);
         else
-            Put(","u8);
-        Put(item);
+            Append(","u8);
+        Append(item);
     }
 
-    /// <summary>No item follows.</summary>
-    public void Close() => Put("]}"u8);
+    /// <summary>Completes the frame's JSON. No item may be added afterwards.</summary>
+    public void Close() => Append("]}"u8);
 
-    /// <summary>Gives the buffer back: the frame is empty again.</summary>
+    /// <summary>Returns the buffer to the pool, and empties the frame for reuse.</summary>
     public void Release()
     {
         if (_buffer.Length > 0)
             ArrayPool<byte>.Shared.Return(_buffer);
-        (_buffer, Length) = ([], 0);
+        _buffer = [];
+        Length = 0;
     }
 
-    private void Put(ReadOnlySpan<byte> bytes)
+    private void Append(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length > _buffer.Length - Length)
             Enlarge(bytes.Length);
@@ -46,7 +51,7 @@ internal sealed class ItemsFrame
 
     private void Enlarge(int bytes)
     {
-        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(UsualBytes, 2 * (Length + bytes)));
+        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(InitialBufferBytes, 2 * (Length + bytes)));
         _buffer.AsSpan(0, Length).CopyTo(larger);
         if (_buffer.Length > 0)
             ArrayPool<byte>.Shared.Return(_buffer);

@@ -6,112 +6,119 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads what a client asks of its conference's media server, and writes what it gets.</summary>
+/// <summary>Parses a client's requests to the media server of its conference, and writes the replies.</summary>
 internal static class MediaFields
 {
     private const int ListMax = 1_024;
 
-    /// <summary>The request of a command; null with the reason where it cannot be.</summary>
-    public static MediaRequest? Parse(JsonElement root, string command, out string why)
+    /// <summary>Parses the media request of a command. Returns null and an error message if it is invalid.</summary>
+    public static MediaRequest? Parse(JsonElement root, string command, out string error)
     {
-        why = "";
+        error = "";
         switch (command)
         {
-            case "publish" when Text(root, "sdp") is { } offer && List(root, "kinds", KindOf) is { } kinds:
+            case "publish" when ReadText(root, "sdp") is { } offer && ReadList(root, "kinds", ReadKind) is { } kinds:
                 return new MediaRequest.Publish(offer, kinds);
-            case "subscribe" when List(root, "streams", StreamOf) is { } streams:
+            case "subscribe" when ReadList(root, "streams", ReadStream) is { } streams:
                 if (streams.Count(s => s.Kind != MediaKind.Audio) <= MediaUse.PicturesMax)
-                    return new MediaRequest.Subscribe(streams) { Small = SmallOf(root.GetProperty("streams")) };
-                why = $"a person receives at most {MediaUse.PicturesMax} pictures; choose among them.";
+                    return new MediaRequest.Subscribe(streams)
+                    {
+                        Small = UsersWithSmallVideo(root.GetProperty("streams")),
+                    };
+                error = $"a participant receives at most {MediaUse.PicturesMax} video streams; choose among them.";
                 return null;
-            case "answer" when Text(root, "sdp") is { } answer:
+            case "answer" when ReadText(root, "sdp") is { } answer:
                 return new MediaRequest.Answer(answer);
             case "candidates"
-                when Text(root, "way") is "send" or "receive"
-                    && List(root, "candidates", c => c.ValueKind == JsonValueKind.String ? c.GetString() : null)
-                        is { } found:
+                when ReadText(root, "way") is "send" or "receive"
+                    && ReadList(root, "candidates", c => c.ValueKind == JsonValueKind.String ? c.GetString() : null)
+                        is { } candidates:
                 return new MediaRequest.Candidates(
-                    Text(root, "way") == "send" ? MediaWay.Sending : MediaWay.Receiving,
-                    found
+                    ReadText(root, "way") == "send" ? MediaWay.Sending : MediaWay.Receiving,
+                    candidates
                 );
             case "stop":
                 return new MediaRequest.Stop();
         }
-        why = command switch
+        error = command switch
         {
             "publish" =>
-                "it needs the sdp of an offer, and as kinds what each of its sections is: audio, camera or screen.",
+                "it needs the sdp of an offer, and kinds with one entry for each section: audio, camera or screen.",
             "subscribe" => "it needs streams, a list of users and kinds.",
             "answer" => "it needs the sdp of an answer.",
-            _ => "it needs a way, send or receive, and candidates, a list of texts.",
+            _ => "it needs a way, send or receive, and candidates, a list of strings.",
         };
         return null;
     }
 
-    /// <summary>The fields of an ok.</summary>
-    public static void Write(Utf8JsonWriter w, MediaReply reply)
+    /// <summary>Writes the media server's reply as the fields of an <c>ok</c> frame.</summary>
+    public static void Write(Utf8JsonWriter json, MediaReply reply)
     {
         if (reply.Sdp is not null)
-            w.WriteString("sdp", reply.Sdp);
+            json.WriteString("sdp", reply.Sdp);
         if (reply.IsNew)
-            w.WriteBoolean("new", true);
+            json.WriteBoolean("new", true);
         if (reply.Sections.IsEmpty)
             return;
-        w.WriteStartArray("sections");
+        json.WriteStartArray("sections");
         foreach (var (mid, stream) in reply.Sections)
         {
-            w.WriteStartObject();
-            w.WriteString("mid", mid);
-            w.WriteString("user", stream.Person);
-            w.WriteString("kind", EnumNames.Of(stream.Kind));
-            w.WriteEndObject();
+            json.WriteStartObject();
+            json.WriteString("mid", mid);
+            json.WriteString("user", stream.Person);
+            json.WriteString("kind", EnumNames.Of(stream.Kind));
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    /// <summary>Servers by which a browser finds its way, as <c>RTCConfiguration</c> wants them.</summary>
-    public static void Write(Utf8JsonWriter w, IEnumerable<IceServer> servers)
+    /// <summary>Writes the STUN and TURN servers in the format of a browser's <c>RTCConfiguration</c>.</summary>
+    public static void Write(Utf8JsonWriter json, IEnumerable<IceServer> servers)
     {
-        w.WriteStartArray("iceServers");
+        json.WriteStartArray("iceServers");
         foreach (var server in servers)
         {
-            w.WriteStartObject();
-            w.WriteString("urls", server.Url);
+            json.WriteStartObject();
+            json.WriteString("urls", server.Url);
             if (server.Username is not null)
-                w.WriteString("username", server.Username);
+                json.WriteString("username", server.Username);
             if (server.Credential is not null)
-                w.WriteString("credential", server.Credential);
-            w.WriteEndObject();
+                json.WriteString("credential", server.Credential);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    private static List<string> SmallOf(JsonElement streams) =>
+    /// <summary>Returns the users whose camera streams the client has requested in the small size.</summary>
+    private static List<string> UsersWithSmallVideo(JsonElement streams) =>
         [
             .. streams
                 .EnumerateArray()
                 .Where(stream =>
-                    Text(stream, "kind") == "camera"
+                    ReadText(stream, "kind") == "camera"
                     && stream.TryGetProperty("small", out var small)
                     && small.ValueKind == JsonValueKind.True
                 )
-                .Select(stream => Text(stream, "user")!),
+                .Select(stream => ReadText(stream, "user")!),
         ];
 
-    private static string? Text(JsonElement of, string name) =>
-        of.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+    private static string? ReadText(JsonElement element, string name) =>
+        element.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
+            ? value.GetString()
+            : null;
 
-    private static List<T>? List<T>(JsonElement root, string name, Func<JsonElement, T?> read)
+    private static List<T>? ReadList<T>(JsonElement root, string name, Func<JsonElement, T?> read)
         where T : class =>
-        List(root, name, element => read(element) is { } value ? (true, value) : (false, default(T)!));
+        ReadList(root, name, element => read(element) is { } value ? (true, value) : (false, default(T)!));
 
-    private static List<MediaKind>? List(JsonElement root, string name, Func<JsonElement, MediaKind?> read) =>
-        List(root, name, element => read(element) is { } value ? (true, value) : (false, default));
+    private static List<MediaKind>? ReadList(JsonElement root, string name, Func<JsonElement, MediaKind?> read) =>
+        ReadList(root, name, element => read(element) is { } value ? (true, value) : (false, default));
 
-    private static List<MediaStream>? List(JsonElement root, string name, Func<JsonElement, MediaStream?> read) =>
-        List(root, name, element => read(element) is { } value ? (true, value) : (false, default));
+    private static List<MediaStream>? ReadList(JsonElement root, string name, Func<JsonElement, MediaStream?> read) =>
+        ReadList(root, name, element => read(element) is { } value ? (true, value) : (false, default));
 
-    private static List<T>? List<T>(JsonElement root, string name, Func<JsonElement, (bool IsGood, T Value)> read)
+    /// <summary>Reads an array field. Returns null if it is missing or too long, or if an element is invalid.</summary>
+    private static List<T>? ReadList<T>(JsonElement root, string name, Func<JsonElement, (bool IsValid, T Value)> read)
     {
         if (
             !root.TryGetProperty(name, out var list)
@@ -122,15 +129,15 @@ internal static class MediaFields
         var values = new List<T>();
         foreach (var element in list.EnumerateArray())
         {
-            var (isGood, value) = read(element);
-            if (!isGood)
+            var (isValid, value) = read(element);
+            if (!isValid)
                 return null;
             values.Add(value);
         }
         return values;
     }
 
-    private static MediaKind? KindOf(JsonElement kind) =>
+    private static MediaKind? ReadKind(JsonElement kind) =>
         (kind.ValueKind == JsonValueKind.String ? kind.GetString() : null) switch
         {
             "audio" => MediaKind.Audio,
@@ -139,12 +146,12 @@ internal static class MediaFields
             _ => null,
         };
 
-    private static MediaStream? StreamOf(JsonElement stream) =>
+    private static MediaStream? ReadStream(JsonElement stream) =>
         stream.ValueKind == JsonValueKind.Object
-        && Text(stream, "user") is { } user
+        && ReadText(stream, "user") is { } user
         && GatewayLimits.IsName(user)
         && stream.TryGetProperty("kind", out var kind)
-        && KindOf(kind) is { } known
-            ? new MediaStream(user, known)
+        && ReadKind(kind) is { } mediaKind
+            ? new MediaStream(user, mediaKind)
             : null;
 }

@@ -5,7 +5,7 @@ internal static class Mistakes
 {
     private const int QuotedMax = 40;
 
-    /// <summary>What this and other APIs call the position of a page.</summary>
+    /// <summary>The names that this API and other APIs use for the position of a page.</summary>
     private static readonly string[] s_positions =
     [
         "after",
@@ -18,7 +18,9 @@ internal static class Mistakes
         "page",
     ];
 
-    /// <summary>Names that people guess, or take from the .NET API, with the field that they mean.</summary>
+    /// <summary>
+    /// Names that developers guess or take from the .NET API, each mapped to the field that they mean.
+    /// </summary>
     private static readonly Dictionary<string, string> s_synonyms = new(StringComparer.Ordinal)
     {
         ["replyto"] = "reply",
@@ -34,29 +36,41 @@ internal static class Mistakes
         ["q"] = "text",
     };
 
-    /// <summary>Real words that differ from a field by one letter. <c>user</c> is how some servers sign in.</summary>
-    private static readonly string[] s_words = ["date", "next", "test", "user", "of"];
+    /// <summary>
+    /// Real words that differ from a field by one letter, and so are not typos. Some servers use a <c>user</c>
+    /// parameter for sign-in.
+    /// </summary>
+    private static readonly string[] s_realWords = ["date", "next", "test", "user", "of"];
 
-    /// <summary>Whether an unknown name is meant as that field: a synonym, another case or separator, or one letter off.</summary>
+    /// <summary>
+    /// Returns true if an unknown name probably means the given field: it is a synonym, differs in case or separators,
+    /// or is one letter off.
+    /// </summary>
     public static bool IsMisspelling(string given, string field)
     {
         if (given.Length > QuotedMax)
             return false;
-        var plain = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
-        return s_synonyms.GetValueOrDefault(plain) == field
-            || (!s_words.Contains(plain) && IsOneEditFrom(plain, field.ToLowerInvariant()));
+        var normalized = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
+        return s_synonyms.GetValueOrDefault(normalized) == field
+            || (!s_realWords.Contains(normalized) && IsOneEditFrom(normalized, field.ToLowerInvariant()));
     }
 
-    /// <summary>Whether a value says more than its absence. Some clients always send all fields, with their types' defaults.</summary>
+    /// <summary>
+    /// Returns true unless the value is an empty or default value. Some clients always send all fields, with the
+    /// defaults of their types.
+    /// </summary>
     public static bool IsSet(string value) => value is not ("" or "0" or "-1" or "false" or "[]");
 
-    /// <summary>Whether it asks for a page other than the first.</summary>
+    /// <summary>Returns true if the field or parameter asks for a page other than the first.</summary>
     public static bool IsPosition(string name, string value) =>
         s_positions.Contains(name, StringComparer.OrdinalIgnoreCase)
         && IsSet(value)
         && (name, value) is not ("page", "1");
 
-    /// <summary>Why a number is not taken for milliseconds since 1970; null if it is.</summary>
+    /// <summary>
+    /// Returns an error message if a number looks like a timestamp in another format than milliseconds since 1970;
+    /// otherwise null.
+    /// </summary>
     public static string? OfTime(string name, long number) =>
         number
             is (>= 1_000 and < 315_532_800_000) // Before 1980: a year, a date such as 20270131, or seconds.
@@ -65,15 +79,18 @@ internal static class Mistakes
             ? $"{name} is {number}, which does not look like milliseconds since 1970; those have 13 digits."
             : null;
 
+    /// <summary>Puts client input in quotes for an error message, and truncates it if it is long.</summary>
     public static string Quoted(string text) =>
         $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
 
-    /// <summary>They are equal, or one letter is added, missing, wrong or swapped with the next.</summary>
+    /// <summary>
+    /// Returns true if the strings are equal, or if one letter is added, missing, wrong or swapped with the next.
+    /// </summary>
     private static bool IsOneEditFrom(ReadOnlySpan<char> one, ReadOnlySpan<char> other)
     {
-        var same = one.CommonPrefixLength(other);
-        one = one[same..];
-        other = other[same..];
+        var commonLength = one.CommonPrefixLength(other);
+        one = one[commonLength..];
+        other = other[commonLength..];
         if (one.IsEmpty || other.IsEmpty)
             return one.Length + other.Length <= 1;
         return one[1..].SequenceEqual(other)

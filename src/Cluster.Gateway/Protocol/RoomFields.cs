@@ -5,143 +5,162 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What some commands of rooms have beside room and text.</summary>
+/// <summary>
+/// The optional fields of client commands, besides the room and the text. Each command reads only some of them.
+/// </summary>
 internal sealed record RoomFields
 {
-    private static readonly string s_acts = EnumNames.All<RoomAct>();
+    private static readonly string s_actionNames = EnumNames.All<RoomAct>();
 
-    /// <summary>None of them.</summary>
+    /// <summary>An instance in which all fields are absent.</summary>
     public static readonly RoomFields None = new();
 
-    /// <summary>With <c>edit</c>, <c>delete</c>, <c>react</c> and <c>read</c>; 0 for none.</summary>
+    /// <summary>
+    /// The sequence number of the message that a command such as <c>edit</c> or <c>read</c> refers to; 0 if absent.
+    /// </summary>
     public long Seq { get; init; }
 
-    /// <summary>With <c>say</c>; 0 for none.</summary>
+    /// <summary>
+    /// The sequence number of the message that a <c>say</c> replies to, or whose replies a <c>search</c> finds; 0 if
+    /// absent.
+    /// </summary>
     public long Reply { get; init; }
 
-    /// <summary>With <c>join</c>; -1 for none.</summary>
+    /// <summary>For <c>join</c>: how many of the newest items the stream starts with; -1 if absent.</summary>
     public long Newest { get; init; } = -1;
 
-    /// <summary>With <c>history</c>; 0 for none.</summary>
+    /// <summary>
+    /// For <c>history</c> and other paged queries: the position before which the page ends; 0 if absent.
+    /// </summary>
     public long Before { get; init; }
 
-    /// <summary>With <c>react</c> and <c>block</c>.</summary>
+    /// <summary>For <c>react</c> and <c>block</c>: true to remove the reaction or the block.</summary>
     public bool IsOff { get; init; }
 
-    /// <summary>With <c>create</c>.</summary>
+    /// <summary>For <c>create</c>: the room's title.</summary>
     public string Title { get; init; } = "";
 
-    /// <inheritdoc cref="Title" />
+    /// <summary>For <c>create</c>: the room's topic.</summary>
     public string Topic { get; init; } = "";
 
-    /// <summary>With <c>say</c>, <c>create</c> and <c>setData</c>.</summary>
+    /// <summary>
+    /// For <c>say</c>, <c>create</c> and <c>setData</c>: the application-defined type of the message or room.
+    /// </summary>
     public string Type { get; init; } = "";
 
-    /// <summary>With the same and <c>edit</c>, as <see cref="CustomData"/> keeps it.</summary>
+    /// <summary>
+    /// For <c>say</c>, <c>edit</c>, <c>create</c> and <c>setData</c>: custom JSON, in the form that
+    /// <see cref="CustomData"/> stores.
+    /// </summary>
     public string Data { get; init; } = "";
 
-    /// <summary>With <c>renew</c>. It must never be logged.</summary>
+    /// <summary>For <c>renew</c>: the new access token. It must never be logged.</summary>
     public string AccessToken { get; init; } = "";
 
-    /// <summary>With <c>members</c>.</summary>
+    /// <summary>
+    /// For <c>members</c> and <c>directory</c>: the position after which the page starts. The protocol calls it
+    /// <c>behind</c>.
+    /// </summary>
     public string Behind { get; init; } = "";
 
-    /// <summary>With <c>attach</c>.</summary>
+    /// <summary>For <c>attach</c>: the file's name.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>With <c>attach</c>; -1 for none.</summary>
+    /// <summary>For <c>attach</c>: the file's length in bytes; -1 if absent.</summary>
     public long Bytes { get; init; } = -1;
 
-    /// <summary>With <c>file</c>: its id.</summary>
+    /// <summary>For <c>file</c>: the id of the file to download.</summary>
     public string File { get; init; } = "";
 
-    /// <summary>With <c>say</c>: ids of what the message carries.</summary>
+    /// <summary>For <c>say</c>: the ids of the files that are attached to the message.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
-    /// <summary>With <c>do</c>.</summary>
+    /// <summary>For <c>do</c>: the user that the action applies to.</summary>
     public string Whom { get; init; } = "";
 
-    /// <summary>With <c>do</c>; null where it is no act of rooms.</summary>
+    /// <summary>For <c>do</c>: the action; null if <c>act</c> does not name an action of chat rooms.</summary>
     public RoomAct? Act { get; init; }
 
-    /// <summary>With <c>status</c>; null where it is no availability.</summary>
+    /// <summary>For <c>status</c>: the availability to show; null if <c>show</c> does not name one.</summary>
     public Availability? Show { get; init; }
 
-    /// <summary>With <c>search</c>.</summary>
+    /// <summary>For <c>search</c>: the author whose messages are searched.</summary>
     public string Author { get; init; } = "";
 
-    /// <summary>With <c>search</c>, in milliseconds since 1970.</summary>
+    /// <summary>For <c>search</c>: the start of the time range, in milliseconds since 1970.</summary>
     public long Since { get; init; }
 
-    /// <inheritdoc cref="Since" />
+    /// <summary>
+    /// The end of the time range of a <c>search</c>, or the expiry of a <c>guestLink</c>, in milliseconds since 1970.
+    /// </summary>
     public long Until { get; init; } = long.MaxValue;
 
-    /// <summary>With <c>members</c>.</summary>
+    /// <summary>For <c>members</c>: true to list the invited users instead of the members.</summary>
     public bool Invited { get; init; }
 
-    /// <summary>With <c>say</c>: the message stays open.</summary>
+    /// <summary>For <c>say</c>: true if the message stays open, so that <c>append</c> can add text to it.</summary>
     public bool IsStreamed { get; init; }
 
-    /// <summary>With <c>append</c>; 0 for none.</summary>
+    /// <summary>For <c>append</c>: the number of this piece of the streamed message, from 1; 0 if absent.</summary>
     public long Piece { get; init; }
 
-    /// <summary>With <c>append</c>.</summary>
+    /// <summary>For <c>append</c>: true if this piece completes the message.</summary>
     public bool IsLast { get; init; }
 
-    /// <summary>With <c>history</c>.</summary>
+    /// <summary>For <c>history</c>: true to return only messages, and no other items.</summary>
     public bool OnlyMessages { get; init; }
 
-    /// <summary>Said of an act that there is not.</summary>
-    public static string Acts => $"one of {s_acts}";
+    /// <summary>The list of valid actions, for the error message about an unknown one.</summary>
+    public static string Acts => $"one of {s_actionNames}";
 
-    /// <summary>Reads them; null with the reason where one cannot be.</summary>
-    public static RoomFields? Parse(JsonElement root, out string why)
+    /// <summary>Parses the fields. Returns null and an error message if one of them is invalid.</summary>
+    public static RoomFields? Parse(JsonElement root, out string error)
     {
-        why = "";
+        error = "";
         var fields = new RoomFields
         {
-            Seq = Number("seq", 0, ref why),
-            Reply = Number("reply", 0, ref why),
-            Newest = Number("newest", -1, ref why),
-            Before = Number("before", 0, ref why),
-            Piece = Number("piece", 0, ref why),
+            Seq = Number("seq", 0, ref error),
+            Reply = Number("reply", 0, ref error),
+            Newest = Number("newest", -1, ref error),
+            Before = Number("before", 0, ref error),
+            Piece = Number("piece", 0, ref error),
             IsOff = Flag("off"),
             Invited = Flag("invited"),
             IsStreamed = Flag("streamed"),
             IsLast = Flag("last"),
             OnlyMessages = Flag("onlyMessages"),
-            Author = Text("author", ref why),
-            Since = Number("since", 0, ref why),
-            Until = Number("until", long.MaxValue, ref why),
-            Title = Text("title", ref why),
-            Topic = Text("topic", ref why),
-            Type = Text("type", ref why),
+            Author = Text("author", ref error),
+            Since = Number("since", 0, ref error),
+            Until = Number("until", long.MaxValue, ref error),
+            Title = Text("title", ref error),
+            Topic = Text("topic", ref error),
+            Type = Text("type", ref error),
             Data = root.TryGetProperty("data", out var data) ? CustomData.TextOf(data) : "",
-            AccessToken = Text("accessToken", ref why),
-            Behind = Text("behind", ref why),
-            Name = Text("name", ref why),
-            Bytes = Number("bytes", -1, ref why),
-            File = Text("file", ref why),
-            Files = FileIds(ref why),
-            Whom = Text("whom", ref why),
-            Act = EnumNames.Find<RoomAct>(Text("act", ref why)),
-            Show = EnumNames.Find<Availability>(Text("show", ref why)),
+            AccessToken = Text("accessToken", ref error),
+            Behind = Text("behind", ref error),
+            Name = Text("name", ref error),
+            Bytes = Number("bytes", -1, ref error),
+            File = Text("file", ref error),
+            Files = FileIds(ref error),
+            Whom = Text("whom", ref error),
+            Act = EnumNames.Find<RoomAct>(Text("act", ref error)),
+            Show = EnumNames.Find<Availability>(Text("show", ref error)),
         };
-        return why.Length == 0 ? fields : null;
+        return error.Length == 0 ? fields : null;
 
         bool Flag(string name) => root.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
 
-        long Number(string name, long absent, ref string why)
+        long Number(string name, long absent, ref string error)
         {
             if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
                 return absent;
             if (value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) && number >= 0)
                 return number;
-            why = $"{name} is no whole number of 0 or more.";
+            error = $"{name} must be an integer of 0 or more.";
             return absent;
         }
 
-        IReadOnlyList<string> FileIds(ref string why)
+        IReadOnlyList<string> FileIds(ref string error)
         {
             if (!root.TryGetProperty("files", out var value) || value.ValueKind == JsonValueKind.Null)
                 return [];
@@ -150,17 +169,17 @@ internal sealed record RoomFields
                 && value.EnumerateArray().All(id => id.ValueKind == JsonValueKind.String)
             )
                 return [.. value.EnumerateArray().Select(id => id.GetString()!)];
-            why = "files is no list of texts.";
+            error = "files must be an array of strings.";
             return [];
         }
 
-        string Text(string name, ref string why)
+        string Text(string name, ref string error)
         {
             if (!root.TryGetProperty(name, out var value) || value.ValueKind == JsonValueKind.Null)
                 return "";
             if (value.ValueKind == JsonValueKind.String)
                 return value.GetString()!;
-            why = $"{name} is no text.";
+            error = $"{name} must be a string.";
             return "";
         }
     }

@@ -5,122 +5,128 @@ using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the server's frames say of rooms (docs/client-protocol.md).</summary>
+/// <summary>Writes the room fields of server frames. See docs/client-protocol.md.</summary>
 internal static class RoomFrames
 {
-    /// <summary>What somebody calls a room: a conversation by the other one's name.</summary>
+    /// <summary>
+    /// Converts a room key to the address that a user knows it by. A direct conversation is addressed by the other
+    /// user's name.
+    /// </summary>
     public static string AddressFor(string user, string room) =>
         RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
 
-    /// <summary>As many messages as a frame should hold, at least one, and where the next page begins.</summary>
-    public static void WritePage(Utf8JsonWriter w, MessagePage page, QueryContext asked)
+    /// <summary>Writes a page of messages and, if there are more, the position of the next page.</summary>
+    public static void WritePage(Utf8JsonWriter json, MessagePage page, QueryContext context)
     {
-        var before = WriteFound(w, page, asked.Frame.Room, asked.Caller.User);
+        var before = WriteFound(json, page, context.Frame.Room, context.Caller.User);
         if (before > 0)
-            w.WriteNumber("before", before);
+            json.WriteNumber("before", before);
     }
 
-    /// <summary>Returns before which message the next page begins; 0 if there is none.</summary>
-    public static long WriteFound(Utf8JsonWriter w, MessagePage page, string? room, string user)
+    /// <summary>
+    /// Writes as many messages as fit the soft frame limit, but at least one. Returns the <c>before</c> value for the
+    /// next page, or 0 if there is none.
+    /// </summary>
+    public static long WriteFound(Utf8JsonWriter json, MessagePage page, string? room, string user)
     {
         var bytes = 0;
-        var shown = page
+        var included = page
             .Found.TakeWhile(
                 (found, i) => (bytes += ServerFrames.Item(found.Item).Length) <= GatewayLimits.FrameBytesSoft || i == 0
             )
             .ToList();
-        WriteFound(w, shown.Select(found => (room ?? AddressFor(user, found.Room), found.Item)));
+        WriteFound(json, included.Select(found => (room ?? AddressFor(user, found.Room), found.Item)));
         if (page.IsPartial)
-            w.WriteBoolean("partial", true);
-        return shown.Count < page.Found.Count ? shown[^1].Cursor : page.Before;
+            json.WriteBoolean("partial", true);
+        return included.Count < page.Found.Count ? included[^1].Cursor : page.Before;
     }
 
-    public static void WriteMembers(Utf8JsonWriter w, IReadOnlyList<RoomMember> members)
+    public static void WriteMembers(Utf8JsonWriter json, IReadOnlyList<RoomMember> members)
     {
-        w.WriteStartArray("members");
+        json.WriteStartArray("members");
         foreach (var member in members)
         {
-            w.WriteStartObject();
-            w.WriteString("user", member.User);
-            w.WriteString("role", EnumNames.Of(member.Role));
-            w.WriteEndObject();
+            json.WriteStartObject();
+            json.WriteString("user", member.User);
+            json.WriteString("role", EnumNames.Of(member.Role));
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    public static void WriteOwn(Utf8JsonWriter w, IReadOnlyList<OwnRoom> rooms, string user)
+    public static void WriteOwn(Utf8JsonWriter json, IReadOnlyList<OwnRoom> rooms, string user)
     {
-        w.WriteStartArray("rooms");
+        json.WriteStartArray("rooms");
         foreach (var room in rooms)
-            WriteOwn(w, room, user);
-        w.WriteEndArray();
+            WriteOwnRooms(json, room, user);
+        json.WriteEndArray();
     }
 
-    public static void WriteCounts(Utf8JsonWriter w, OwnRoom room)
+    public static void WriteCounts(Utf8JsonWriter json, OwnRoom room)
     {
-        w.WriteNumber("read", room.Read);
-        w.WriteNumber("unread", room.Unread);
+        json.WriteNumber("read", room.Read);
+        json.WriteNumber("unread", room.Unread);
         if (room.Mentions > 0)
-            w.WriteNumber("mentions", room.Mentions);
+            json.WriteNumber("mentions", room.Mentions);
     }
 
-    public static void WriteListed(Utf8JsonWriter w, IReadOnlyList<RoomInfo> rooms)
+    public static void WriteListed(Utf8JsonWriter json, IReadOnlyList<RoomInfo> rooms)
     {
-        w.WriteStartArray("listed");
+        json.WriteStartArray("listed");
         foreach (var room in rooms)
         {
-            w.WriteStartObject();
-            w.WriteString("room", room.Room);
-            WriteInfo(w, room);
-            w.WriteEndObject();
+            json.WriteStartObject();
+            json.WriteString("room", room.Room);
+            WriteInfo(json, room);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    public static void WriteInfo(Utf8JsonWriter w, RoomInfo room)
+    public static void WriteInfo(Utf8JsonWriter json, RoomInfo room)
     {
-        w.WriteString("title", room.Title);
-        w.WriteString("topic", room.Topic);
-        w.WriteString("type", room.Type);
-        CustomData.Write(w, "", room.DataText);
-        w.WriteNumber("members", room.Members);
-        w.WriteNumber("head", room.Head);
+        json.WriteString("title", room.Title);
+        json.WriteString("topic", room.Topic);
+        json.WriteString("type", room.Type);
+        CustomData.Write(json, "", room.DataText);
+        json.WriteNumber("members", room.Members);
+        json.WriteNumber("head", room.Head);
         if (room.IsForAdmin)
-            w.WriteBoolean("admin", true);
+            json.WriteBoolean("admin", true);
     }
 
-    private static void WriteFound(Utf8JsonWriter w, IEnumerable<(string Room, RoomItem Item)> found)
+    private static void WriteFound(Utf8JsonWriter json, IEnumerable<(string Room, RoomItem Item)> found)
     {
-        w.WriteStartArray("found");
+        json.WriteStartArray("found");
         foreach (var (room, item) in found)
         {
-            w.WriteStartObject();
-            ServerFrames.WriteAddress(w, room);
-            w.WritePropertyName("item");
-            w.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
-            w.WriteEndObject();
+            json.WriteStartObject();
+            ServerFrames.WriteAddress(json, room);
+            json.WritePropertyName("item");
+            json.WriteRawValue(ServerFrames.Item(item), skipInputValidation: true);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    /// <summary>An entry of somebody's own rooms.</summary>
-    private static void WriteOwn(Utf8JsonWriter w, OwnRoom room, string user)
+    /// <summary>Writes one entry of a user's room list.</summary>
+    private static void WriteOwnRooms(Utf8JsonWriter json, OwnRoom room, string user)
     {
-        w.WriteStartObject();
-        ServerFrames.WriteAddress(w, AddressFor(user, room.Room));
+        json.WriteStartObject();
+        ServerFrames.WriteAddress(json, AddressFor(user, room.Room));
         if (room.Title.Length > 0)
-            w.WriteString("title", room.Title);
-        CustomData.Write(w, room.Type, "");
+            json.WriteString("title", room.Title);
+        CustomData.Write(json, room.Type, "");
         if (room.Since == 0)
-            w.WriteBoolean("invited", true);
+            json.WriteBoolean("invited", true);
         else
         {
-            w.WriteString("role", EnumNames.Of(room.Role));
-            w.WriteNumber("since", room.Since);
-            WriteCounts(w, room);
+            json.WriteString("role", EnumNames.Of(room.Role));
+            json.WriteNumber("since", room.Since);
+            WriteCounts(json, room);
         }
-        w.WriteNumber("head", room.Head);
-        w.WriteNumber("at", room.At.ToUnixTimeMilliseconds());
-        w.WriteEndObject();
+        json.WriteNumber("head", room.Head);
+        json.WriteNumber("at", room.At.ToUnixTimeMilliseconds());
+        json.WriteEndObject();
     }
 }

@@ -10,23 +10,26 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Writes the server's frames (docs/client-protocol.md).</summary>
+/// <summary>Encodes the frames that the server sends to clients, as UTF-8 JSON. See docs/client-protocol.md.</summary>
 internal static class ServerFrames
 {
-    private const int SpareBytesMax = 32 * 1024;
+    private const int CachedBufferBytesMax = 32 * 1024;
 
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Writer)? t_spare;
+    private static (ArrayBufferWriter<byte> Buffer, Utf8JsonWriter Writer)? t_cachedWriter;
 
-    private static readonly JsonWriterOptions Json = new()
+    private static readonly JsonWriterOptions s_writerOptions = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         SkipValidation = true,
     };
 
-    /// <summary>The field that says where something happens, as the client calls it.</summary>
-    public static void WriteAddress(Utf8JsonWriter w, string room) =>
-        w.WriteString(
+    /// <summary>
+    /// Writes a room's address. The field's name gives the kind of room, and its value is the client's name for the
+    /// room.
+    /// </summary>
+    public static void WriteAddress(Utf8JsonWriter json, string room) =>
+        json.WriteString(
             RoomKey.KindOf(room) switch
             {
                 RoomKind.Conference => "conference",
@@ -37,11 +40,14 @@ internal static class ServerFrames
             RoomKey.NameOf(room)
         );
 
-    /// <summary>A duration, since the client's clock may be wrong.</summary>
-    public static void WriteExpiry(Utf8JsonWriter w, TimeSpan? left)
+    /// <summary>
+    /// Writes the time until the credentials expire, if they do. It is a duration, because the client's clock may be
+    /// wrong.
+    /// </summary>
+    public static void WriteExpiry(Utf8JsonWriter json, TimeSpan? left)
     {
         if (left is { } time)
-            w.WriteNumber("expiresInMs", (long)time.TotalMilliseconds);
+            json.WriteNumber("expiresInMs", (long)time.TotalMilliseconds);
     }
 
     public static byte[] Welcome(
@@ -54,112 +60,120 @@ internal static class ServerFrames
         IEnumerable<ChatNode> hosts,
         TimeSpan? expiresIn = null
     ) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "welcome");
-            w.WriteNumber("v", 1);
-            w.WriteString("client", client);
-            w.WriteString("token", token);
-            w.WriteBoolean("resumed", resumed);
-            w.WriteString("node", node);
-            w.WriteString("user", user);
-            w.WriteNumber("spreadMs", spreadMs);
-            WriteExpiry(w, expiresIn);
-            WriteHosts(w, hosts);
-            w.WriteStartObject("limits");
-            w.WriteNumber("textChars", ChatRoom.TextCharactersMax);
-            w.WriteNumber("unanswered", GatewayLimits.Unanswered);
-            w.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
-            w.WriteEndObject();
+            json.WriteString("op", "welcome");
+            json.WriteNumber("v", 1);
+            json.WriteString("client", client);
+            json.WriteString("token", token);
+            json.WriteBoolean("resumed", resumed);
+            json.WriteString("node", node);
+            json.WriteString("user", user);
+            json.WriteNumber("spreadMs", spreadMs);
+            WriteExpiry(json, expiresIn);
+            WriteHosts(json, hosts);
+            json.WriteStartObject("limits");
+            json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
+            json.WriteNumber("unanswered", GatewayLimits.Unanswered);
+            json.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
+            json.WriteEndObject();
         });
 
     public static byte[] Token(string token) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "token");
-            w.WriteString("token", token);
+            json.WriteString("op", "token");
+            json.WriteString("token", token);
         });
 
-    /// <summary>How long the node's clients should take to come back, should it be gone.</summary>
+    /// <summary>Encodes the period over which clients should spread their reconnects if this node fails.</summary>
     public static byte[] Spread(int ms) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "spread");
-            w.WriteNumber("ms", ms);
+            json.WriteString("op", "spread");
+            json.WriteNumber("ms", ms);
         });
 
-    /// <summary>What lies before is left out.</summary>
-    public static byte[] Skip(string room, long after, long at = 0) => Moved("skip", room, after, at);
+    /// <summary>Encodes a notice that the items up to <paramref name="after"/> are omitted from the stream.</summary>
+    public static byte[] Skip(string room, long after, long at = 0) => CursorMoved("skip", room, after, at);
 
-    /// <summary>What the client has after this item is not the room's history.</summary>
-    public static byte[] Rewind(string room, long after, long at) => Moved("rewind", room, after, at);
+    /// <summary>
+    /// Encodes a notice that the client's items after <paramref name="after"/> are not part of the room's history.
+    /// </summary>
+    public static byte[] Rewind(string room, long after, long at) => CursorMoved("rewind", room, after, at);
 
     public static byte[] Typing(string room, string user) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "typing");
-            WriteAddress(w, room);
-            w.WriteString("user", user);
+            json.WriteString("op", "typing");
+            WriteAddress(json, room);
+            json.WriteString("user", user);
         });
 
-    /// <summary>Without a room it is the data of an event.</summary>
+    /// <summary>
+    /// Encodes new text of a streamed message. Without a room, the result is the payload of a <see cref="StreamEvent"/>
+    /// instead of a frame.
+    /// </summary>
     public static byte[] Grow(Growth growth, string? room = null) =>
-        Write(w =>
+        Write(json =>
         {
             if (room is not null)
             {
-                w.WriteString("op", "grow");
-                WriteAddress(w, room);
+                json.WriteString("op", "grow");
+                WriteAddress(json, room);
             }
 
-            w.WriteNumber("of", growth.Of);
-            w.WriteString("text", growth.Text);
+            json.WriteNumber("of", growth.Of);
+            json.WriteString("text", growth.Text);
             if (growth.Replaces)
-                w.WriteBoolean("replace", true);
+                json.WriteBoolean("replace", true);
         });
 
-    /// <summary>How those are whom the client watches.</summary>
-    public static byte[] Presence(IReadOnlyList<PersonPresence> people) =>
-        Write(w =>
+    /// <summary>Encodes the presence of users that the client watches.</summary>
+    public static byte[] Presence(IReadOnlyList<PersonPresence> presences) =>
+        Write(json =>
         {
-            w.WriteString("op", "presence");
-            UserFrames.WritePeople(w, people);
+            json.WriteString("op", "presence");
+            UserFrames.WritePeople(json, presences);
         });
 
-    /// <summary>The list of the user's rooms has changed.</summary>
-    public static byte[] Rooms() => Write(w => w.WriteString("op", "rooms"));
+    /// <summary>Encodes a notice that the user's room list has changed.</summary>
+    public static byte[] Rooms() => Write(json => json.WriteString("op", "rooms"));
 
-    /// <summary>The user's read position in a room has moved.</summary>
+    /// <summary>Encodes a notice that the user's read position in a room has moved.</summary>
     public static byte[] Read(OwnRoom entry, string user) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "read");
-            WriteAddress(w, RoomFrames.AddressFor(user, entry.Room));
-            RoomFrames.WriteCounts(w, entry);
-            w.WriteNumber("head", entry.Head);
+            json.WriteString("op", "read");
+            WriteAddress(json, RoomFrames.AddressFor(user, entry.Room));
+            RoomFrames.WriteCounts(json, entry);
+            json.WriteNumber("head", entry.Head);
         });
 
     public static byte[] Profiles(IEnumerable<string> users) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "profiles");
-            w.WriteStartArray("users");
+            json.WriteString("op", "profiles");
+            json.WriteStartArray("users");
             foreach (var user in users)
-                w.WriteStringValue(user);
-            w.WriteEndArray();
+                json.WriteStringValue(user);
+            json.WriteEndArray();
         });
 
     public static byte[] Ok(long id, Action<Utf8JsonWriter> fields) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "ok");
-            w.WriteNumber("id", id);
-            fields(w);
+            json.WriteString("op", "ok");
+            json.WriteNumber("id", id);
+            fields(json);
         });
 
     public static byte[] Ok(long id) => Ok(id, static _ => { });
 
-    /// <summary>The ok of a leave whose room's last items were not shown.</summary>
+    /// <summary>
+    /// Adds <c>"cut":true</c> to the <c>ok</c> of a leave, which tells the client that the room's last items were not
+    /// sent.
+    /// </summary>
     public static byte[] Cut(byte[] ok) => [.. ok.AsSpan(0, ok.Length - 1), .. ",\"cut\":true}"u8];
 
     public static byte[] Error(
@@ -170,17 +184,17 @@ internal static class ServerFrames
         int? afterMs = null,
         DateTimeOffset? starts = null
     ) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "err");
-            w.WriteNumber("id", id);
-            w.WriteString("code", code);
-            w.WriteString("message", message);
-            w.WriteBoolean("retry", retry);
+            json.WriteString("op", "err");
+            json.WriteNumber("id", id);
+            json.WriteString("code", code);
+            json.WriteString("message", message);
+            json.WriteBoolean("retry", retry);
             if (afterMs is > Failures.AnyPause and var after)
-                w.WriteNumber("afterMs", after);
+                json.WriteNumber("afterMs", after);
             if (starts is not null)
-                w.WriteNumber("starts", starts.Value.ToUnixTimeMilliseconds());
+                json.WriteNumber("starts", starts.Value.ToUnixTimeMilliseconds());
         });
 
     public static byte[] Error(long id, Rejection rejection) =>
@@ -194,106 +208,113 @@ internal static class ServerFrames
         );
 
     public static byte[] Left(string room, Rejection reason) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "left");
-            WriteAddress(w, room);
-            w.WriteString("code", reason.Code);
-            w.WriteString("message", reason.Message);
+            json.WriteString("op", "left");
+            WriteAddress(json, room);
+            json.WriteString("code", reason.Code);
+            json.WriteString("message", reason.Message);
         });
 
     public static byte[] Bye(string code, string message) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "bye");
-            w.WriteString("code", code);
-            w.WriteString("message", message);
+            json.WriteString("op", "bye");
+            json.WriteString("code", code);
+            json.WriteString("message", message);
         });
 
     public static byte[] GoAway(string reason, IEnumerable<ChatNode> hosts) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteString("op", "goaway");
-            w.WriteString("reason", reason);
-            WriteHosts(w, hosts);
+            json.WriteString("op", "goaway");
+            json.WriteString("reason", reason);
+            WriteHosts(json, hosts);
         });
 
-    /// <summary>The beginning of an items frame of a room; items and <c>]}</c> follow.</summary>
+    /// <summary>Encodes the start of a room's <c>items</c> frame. The caller appends the items and <c>]}</c>.</summary>
     public static byte[] ItemsPrefix(string room) =>
         [
-            .. Write(w =>
+            .. Write(json =>
                 {
-                    w.WriteString("op", "items");
-                    WriteAddress(w, room);
+                    json.WriteString("op", "items");
+                    WriteAddress(json, room);
                 })
                 .AsSpan(..^1),
             .. ",\"items\":["u8,
         ];
 
-    /// <summary>An item as JSON, encoded once for all sessions of the node.</summary>
+    /// <summary>
+    /// Returns an item as JSON. The encoding is cached in the item, and shared by all sessions of the node.
+    /// </summary>
     public static byte[] Item(RoomItem item) => item.Encoded ??= Encode(item);
 
-    /// <summary>By itself, since what it captures would be allocated at each call, encoded before or not.</summary>
+    /// <summary>
+    /// Encodes an item. It is a separate method, so that its closure is not allocated when the encoding is cached.
+    /// </summary>
     private static byte[] Encode(RoomItem item) =>
-        Write(w =>
+        Write(json =>
         {
-            w.WriteNumber("seq", item.Seq);
-            w.WriteString("kind", item.Event.Kind);
-            w.WriteString("user", item.Event.User);
-            item.Event.Describe().Write(w);
-            // The count is unchanged if the user was only invited.
+            json.WriteNumber("seq", item.Seq);
+            json.WriteString("kind", item.Event.Kind);
+            json.WriteString("user", item.Event.User);
+            item.Event.Describe().Write(json);
+            // A removal carries the member count, because the count is unchanged if the user was only invited.
             var removes =
                 item.Event
                 is ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban }
                     or ConferenceEvent.Did { Act: ConferenceAct.Remove };
             if (removes && item.MembersAfter is { } members)
-                w.WriteNumber("members", members);
-            w.WriteNumber("at", item.AtUnixMs);
+                json.WriteNumber("members", members);
+            json.WriteNumber("at", item.AtUnixMs);
         });
 
+    /// <summary>Encodes one item that summarizes a run of joins and leaves.</summary>
     public static byte[] Digest(long from, long to, int joined, int left, int members, long at) =>
-        Write(w =>
+        Write(json =>
         {
             if (from != to)
-                w.WriteNumber("from", from);
-            w.WriteNumber("seq", to);
-            w.WriteString("kind", "digest");
-            w.WriteNumber("joined", joined);
-            w.WriteNumber("left", left);
-            w.WriteNumber("members", members);
-            w.WriteNumber("at", at);
+                json.WriteNumber("from", from);
+            json.WriteNumber("seq", to);
+            json.WriteString("kind", "digest");
+            json.WriteNumber("joined", joined);
+            json.WriteNumber("left", left);
+            json.WriteNumber("members", members);
+            json.WriteNumber("at", at);
         });
 
-    private static byte[] Moved(string op, string room, long after, long at) =>
-        Write(w =>
+    private static byte[] CursorMoved(string op, string room, long after, long at) =>
+        Write(json =>
         {
-            w.WriteString("op", op);
-            WriteAddress(w, room);
-            w.WriteNumber("after", after);
+            json.WriteString("op", op);
+            WriteAddress(json, room);
+            json.WriteNumber("after", after);
             if (at > 0)
-                w.WriteNumber("at", at);
+                json.WriteNumber("at", at);
         });
 
-    private static void WriteHosts(Utf8JsonWriter w, IEnumerable<ChatNode> hosts)
+    private static void WriteHosts(Utf8JsonWriter json, IEnumerable<ChatNode> hosts)
     {
-        w.WriteStartArray("hosts");
+        json.WriteStartArray("hosts");
         foreach (var host in hosts)
         {
-            w.WriteStartObject();
-            w.WriteString("name", host.Name);
-            w.WriteString("url", host.Url);
+            json.WriteStartObject();
+            json.WriteString("name", host.Name);
+            json.WriteString("url", host.Url);
             if (host.Description.Length > 0)
-                w.WriteString("description", host.Description);
-            w.WriteEndObject();
+                json.WriteString("description", host.Description);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
+    /// <summary>Encodes a JSON object with the given fields, reusing a buffer of the current thread.</summary>
     public static byte[] Write(Action<Utf8JsonWriter> fields)
     {
-        // Taken away while it is used, since fields may write another frame. A new writer would allocate 4 KB for a message of one line.
-        var (buffer, writer) = t_spare ?? NewWriter();
-        t_spare = null;
+        // A new writer would allocate 4 KB for a one-line message. The cached writer is removed while it is in use,
+        // because the callback may encode another frame.
+        var (buffer, writer) = t_cachedWriter ?? NewWriter();
+        t_cachedWriter = null;
         writer.WriteStartObject();
         fields(writer);
         writer.WriteEndObject();
@@ -301,14 +322,14 @@ internal static class ServerFrames
         var frame = buffer.WrittenSpan.ToArray();
         writer.Reset();
         buffer.ResetWrittenCount();
-        if (buffer.Capacity <= SpareBytesMax)
-            t_spare = (buffer, writer);
+        if (buffer.Capacity <= CachedBufferBytesMax)
+            t_cachedWriter = (buffer, writer);
         return frame;
     }
 
     private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
     {
         var buffer = new ArrayBufferWriter<byte>();
-        return (buffer, new Utf8JsonWriter(buffer, Json));
+        return (buffer, new Utf8JsonWriter(buffer, s_writerOptions));
     }
 }

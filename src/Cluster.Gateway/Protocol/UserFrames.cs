@@ -6,62 +6,62 @@ using ActorCluster.Users;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the server's frames say of users (docs/client-protocol.md).</summary>
+/// <summary>Writes the user and presence fields of server frames. See docs/client-protocol.md.</summary>
 internal static class UserFrames
 {
-    public static void WriteBlocked(Utf8JsonWriter w, IReadOnlyList<string> users)
+    public static void WriteBlocked(Utf8JsonWriter json, IReadOnlyList<string> users)
     {
-        w.WriteStartArray("blocked");
+        json.WriteStartArray("blocked");
         foreach (var user in users)
-            w.WriteStringValue(user);
-        w.WriteEndArray();
+            json.WriteStringValue(user);
+        json.WriteEndArray();
     }
 
-    public static void WriteProfiles(Utf8JsonWriter w, IReadOnlyList<UserProfile> profiles)
+    public static void WriteProfiles(Utf8JsonWriter json, IReadOnlyList<UserProfile> profiles)
     {
-        w.WriteStartArray("profiles");
+        json.WriteStartArray("profiles");
         foreach (var profile in profiles)
         {
-            w.WriteStartObject();
-            w.WriteString("user", profile.Id);
-            w.WriteString("displayName", profile.DisplayName);
+            json.WriteStartObject();
+            json.WriteString("user", profile.Id);
+            json.WriteString("displayName", profile.DisplayName);
             if (profile.AvatarUrl.Length > 0)
-                w.WriteString("avatarUrl", profile.AvatarUrl);
+                json.WriteString("avatarUrl", profile.AvatarUrl);
             if (profile.IsLocked)
-                w.WriteBoolean("locked", true);
+                json.WriteBoolean("locked", true);
             if (profile.IsAmbiguous)
-                w.WriteBoolean("ambiguous", true);
-            w.WriteEndObject();
+                json.WriteBoolean("ambiguous", true);
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    public static void WritePeople(Utf8JsonWriter w, IReadOnlyList<PersonPresence> people)
+    public static void WritePeople(Utf8JsonWriter json, IReadOnlyList<PersonPresence> presences)
     {
-        w.WriteStartArray("people");
-        foreach (var person in people)
+        json.WriteStartArray("people");
+        foreach (var presence in presences)
         {
-            w.WriteStartObject();
-            w.WriteString("user", person.User);
-            w.WriteBoolean("online", person.IsOnline);
-            if (person.Show != Availability.Available)
-                w.WriteString("show", EnumNames.Of(person.Show));
-            if (person.Text.Length > 0)
-                w.WriteString("text", person.Text);
-            if (person.LastSeen is { } seen)
-                w.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
-            w.WriteEndObject();
+            json.WriteStartObject();
+            json.WriteString("user", presence.User);
+            json.WriteBoolean("online", presence.IsOnline);
+            if (presence.Show != Availability.Available)
+                json.WriteString("show", EnumNames.Of(presence.Show));
+            if (presence.Text.Length > 0)
+                json.WriteString("text", presence.Text);
+            if (presence.LastSeen is { } seen)
+                json.WriteNumber("seen", seen.ToUnixTimeMilliseconds());
+            json.WriteEndObject();
         }
-        w.WriteEndArray();
+        json.WriteEndArray();
     }
 
-    public static void WriteUnknown(Utf8JsonWriter w, ImmutableArray<string> names)
+    public static void WriteUnknown(Utf8JsonWriter json, ImmutableArray<string> names)
     {
         if (names.IsEmpty)
             return;
-        w.WriteStartArray("unknown");
+        json.WriteStartArray("unknown");
         foreach (var name in names)
-            w.WriteStringValue(name);
-        w.WriteEndArray();
+            json.WriteStringValue(name);
+        json.WriteEndArray();
     }
 }

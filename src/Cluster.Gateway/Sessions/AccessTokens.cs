@@ -9,18 +9,25 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Lets the application's own authentication see access tokens that come without an <c>Authorization</c> header.</summary>
+/// <summary>
+/// Passes access tokens that arrive without an <c>Authorization</c> header to the application's own authentication.
+/// </summary>
 internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOptions options)
 {
-    /// <summary>The WebSocket subprotocol that a browser offers beside its token, and that the server selects.</summary>
+    /// <summary>
+    /// The WebSocket subprotocol that a browser offers beside its token, and that the server selects.
+    /// </summary>
     public const string Protocol = "actorcluster.v1";
 
     private const string BearerPrefix = "actorcluster.bearer.";
     private const int CharactersMax = 32 * 1024;
 
-    private readonly Lazy<RequestDelegate> _signIn = new(() => SignInOf(services, options));
+    private readonly Lazy<RequestDelegate> _signInPipeline = new(() => BuildSignInPipeline(services, options));
 
-    /// <summary>A browser cannot set a header on a WebSocket, and URLs are logged, so its token comes as a subprotocol.</summary>
+    /// <summary>
+    /// Moves a bearer token from the offered subprotocols to the <c>Authorization</c> header. Browsers send it that way
+    /// because they cannot set headers on a WebSocket, and URLs are logged.
+    /// </summary>
     public static void MoveToHeader(IHeaderDictionary headers)
     {
         var offered = CommaList.Split(headers.SecWebSocketProtocol.ToString());
@@ -31,18 +38,20 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
             return;
         headers.SecWebSocketProtocol = string.Join(", ", offered.Remove(bearer));
         var encoded = bearer.AsSpan(BearerPrefix.Length);
-        if (
-            Base64Url.IsValid(encoded)
-            && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded)) is var token
-            && IsToken(token)
-        )
+        if (!Base64Url.IsValid(encoded))
+            return;
+        var token = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(encoded));
+        if (IsWellFormed(token))
             headers.Authorization = $"Bearer {token}";
     }
 
-    /// <summary>Signs in as if a connection's request were made again with a new token and nothing else. Null if that is rejected.</summary>
+    /// <summary>
+    /// Authenticates a copy of the connection's request that carries only the new token. Returns null if the request is
+    /// rejected.
+    /// </summary>
     public async Task<Credentials?> RenewAsync(HttpContext connection, string token)
     {
-        if (!IsToken(token))
+        if (!IsWellFormed(token))
             return null;
         await using var scope = services.CreateAsyncScope();
         var request = connection.Request;
@@ -62,14 +71,14 @@ internal sealed class AccessTokens(IServiceProvider services, ClusterGatewayOpti
         context.Request.RouteValues = request.RouteValues;
         context.Request.Headers.Authorization = $"Bearer {token}";
         context.SetEndpoint(connection.GetEndpoint());
-        await _signIn.Value(context).ConfigureAwait(false);
+        await _signInPipeline.Value(context).ConfigureAwait(false);
         return context.Features.Get<Credentials>();
     }
 
-    private static bool IsToken(string token) =>
+    private static bool IsWellFormed(string token) =>
         token.Length is > 0 and <= CharactersMax && token.All(c => c is > ' ' and <= '~');
 
-    private static RequestDelegate SignInOf(IServiceProvider services, ClusterGatewayOptions options)
+    private static RequestDelegate BuildSignInPipeline(IServiceProvider services, ClusterGatewayOptions options)
     {
         var app = new ApplicationBuilder(services);
         if (services.GetService<IAuthenticationSchemeProvider>() is not null)

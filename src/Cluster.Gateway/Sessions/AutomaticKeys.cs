@@ -2,10 +2,13 @@ using Microsoft.AspNetCore.DataProtection.KeyManagement;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The key manager as the framework's key ring sees it: nodes that need a new key at the same time agree on one.</summary>
+/// <summary>
+/// Wraps the Data Protection key manager for the framework's key ring, so that nodes that need a new key at the same
+/// time agree on a single key.
+/// </summary>
 /// <remarks>
-/// Nodes of 0.2.1 and older read the keys once a day, and would reject the tokens of a second key until then. The application's
-/// own calls of <see cref="IKeyManager"/> do not pass through here.
+/// Nodes of 0.2.1 and older read the keys once a day, and would reject the tokens of a second key until then. The
+/// application's own calls of <see cref="IKeyManager"/> do not pass through here.
 /// </remarks>
 internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repository) : IKeyManager
 {
@@ -16,7 +19,7 @@ internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repositor
             var last = repository.LastNumber();
             if (KeyRules.Equivalent(manager.GetAllKeys(), activationDate) is { } existing)
                 return existing;
-            // Each key would be revoked from the start, and make every node create another.
+            // A new key would be revoked from the start, which would make every node create yet another.
             if (repository.GetAllElements().Max(KeyRules.RevokesAllBefore) is { } date && date > DateTimeOffset.UtcNow)
                 throw new InvalidOperationException(
                     $"All keys are revoked until {date:u}, which this node's clock has not reached."

@@ -7,29 +7,43 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Turns the names that one client uses into the keys of rooms and the ids of users.</summary>
-/// <remarks>Thread-safe. Asynchronous calls throw <see cref="HostException"/> if there is no answer.</remarks>
-/// <param name="user">The client's user.</param>
-/// <param name="host">Has the rooms.</param>
-/// <param name="directory">Null if the application has none: names of users are then taken as they are.</param>
+/// <summary>Resolves the names that one client uses to room keys and user ids.</summary>
+/// <remarks>
+/// Thread-safe. The asynchronous methods throw <see cref="HostException"/> if a room or the directory does not reply.
+/// </remarks>
+/// <param name="user">The id of the client's user.</param>
+/// <param name="host">The host of the rooms.</param>
+/// <param name="directory">
+/// The application's user directory. If it is null, user names are used as ids unchanged.
+/// </param>
 internal sealed class ClientNames(string user, IChatHost host, UserLookup? directory)
 {
     private const int PartnersMax = 2 * GatewayLimits.RoomsPerSession;
 
-    /// <summary>A stream keeps the name by which the client opened it, so what a name means does not change on a connection.</summary>
+    /// <summary>
+    /// The ids of direct conversation partners, by name. A stream keeps the name by which the client opened it, so an
+    /// entry never changes during a connection.
+    /// </summary>
     private ImmutableDictionary<string, string> _partners = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>Partners whose accounts are probably about to be deleted. The id's next owner would get what is written to them.</summary>
+    /// <summary>
+    /// The partners whose data was erased. Their accounts are probably about to be deleted, and the next owner of such
+    /// an id would receive messages sent to it.
+    /// </summary>
     private ImmutableHashSet<string> _erased = [];
 
-    /// <summary>From now on the directory is asked before each message to this user.</summary>
+    /// <summary>
+    /// Records that a user was erased. From then on, the directory is asked before each message to that user.
+    /// </summary>
     public void Erased(string id)
     {
         if (_partners.ContainsValue(id))
             ImmutableInterlocked.Update(ref _erased, static (known, one) => known.Add(one), id);
     }
 
-    /// <summary>The room that the client means, however it spells the name; null if no room can have that name.</summary>
+    /// <summary>
+    /// Returns the key of the room that a client's address refers to, in any spelling; null if the name is invalid.
+    /// </summary>
     public string? KeyOf(string room)
     {
         var name = RoomKey.NameOf(room);
@@ -44,8 +58,12 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         };
     }
 
-    /// <summary>Resolves the other user of a direct conversation. False if there is no such user.</summary>
-    /// <remarks>The id of a conversation that exists keeps its meaning, even if the directory now takes it for another user.</remarks>
+    /// <summary>
+    /// Resolves and caches the other user of a direct conversation. Returns false if there is no such user.
+    /// </summary>
+    /// <remarks>
+    /// The user id in an existing conversation keeps its meaning, even if the directory resolves it to another user.
+    /// </remarks>
     public async ValueTask<bool> LearnAsync(Caller caller, string room)
     {
         if (!IsUnresolved(room))
@@ -53,7 +71,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         var name = RoomKey.NameOf(room);
         if (!(await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id))
             return false;
-        if (id != name && await TalksToAsync(name).ConfigureAwait(false))
+        if (id != name && await HasConversationWithAsync(name).ConfigureAwait(false))
             return false;
         if (_partners.Count < PartnersMax)
             ImmutableInterlocked.TryAdd(ref _partners, name, id);
@@ -65,53 +83,60 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         return true;
     }
 
+    /// <summary>
+    /// Returns true if the command contains a user name that <see cref="ResolveAsync"/> must look up.
+    /// </summary>
     public bool NeedsDirectory(ClientFrame.Command command) =>
         directory is not null
         && (
             (command.Room is { } room && IsUnresolved(room))
-            || (command.Name == "do" && WhomOf(command).Length > 0)
+            || (command.Name == "do" && TargetUserOf(command).Length > 0)
             || HasUsers(command)
             || HasAuthor(command)
             || ErasedRecipientOf(command) is not null
         );
 
-    /// <summary>The command with ids in place of names.</summary>
+    /// <summary>
+    /// Returns the command with user ids in place of names, or a rejection if a required user is unknown.
+    /// </summary>
     public async Task<Result<ClientFrame.Command>> ResolveAsync(Caller caller, ClientFrame.Command command)
     {
         if (!NeedsDirectory(command))
             return Result.Of(command);
-        // A conversation with a user who was deleted since can still be read.
+        // A conversation with a deleted user can still be read, but not written to.
         if (
             command.Room is { } room
             && !await LearnAsync(caller, room).ConfigureAwait(false)
-            && (Writes(command) || !await TalksToAsync(RoomKey.NameOf(room)).ConfigureAwait(false))
+            && (IsWrite(command) || !await HasConversationWithAsync(RoomKey.NameOf(room)).ConfigureAwait(false))
         )
             return UserLookup.Unknown(RoomKey.NameOf(room));
-        if (
-            ErasedRecipientOf(command) is { } erased
-            && (await directory!.ResolveAsync(caller, [erased]).ConfigureAwait(false)).GetValueOrDefault(erased)
-                != erased
-        )
-            return UserLookup.Unknown(RoomKey.NameOf(command.Room!));
-        if (
-            HasAuthor(command)
-            && (
-                await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false)
-            ).Values.FirstOrDefault()
-                is { } author
-        )
-            return Result.Of(command with { Fields = command.Fields with { Author = author } });
-        return HasUsers(command) ? Result.Of(await WithUsersAsync(caller, command).ConfigureAwait(false))
-            : command.Name == "do" && ChatNames.IsUser(WhomOf(command))
-                ? await WithWhomAsync(caller, command).ConfigureAwait(false)
-            : Result.Of(command);
+        if (ErasedRecipientOf(command) is { } erased)
+        {
+            var recipients = await directory!.ResolveAsync(caller, [erased]).ConfigureAwait(false);
+            if (recipients.GetValueOrDefault(erased) != erased)
+                return UserLookup.Unknown(RoomKey.NameOf(command.Room!));
+        }
+
+        // An author that the directory does not know is searched for unchanged, because the account may have been
+        // deleted.
+        if (HasAuthor(command))
+        {
+            var authors = await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false);
+            if (authors.Values.FirstOrDefault() is { } author)
+                return Result.Of(command with { Fields = command.Fields with { Author = author } });
+        }
+
+        if (HasUsers(command))
+            return Result.Of(await ResolveUsersAsync(caller, command).ConfigureAwait(false));
+        if (command.Name == "do" && ChatNames.IsUser(TargetUserOf(command)))
+            return await ResolveTargetUserAsync(caller, command).ConfigureAwait(false);
+        return Result.Of(command);
     }
 
-    private static bool Writes(ClientFrame.Command command) => command.Name is "say" or "attach";
+    private static bool IsWrite(ClientFrame.Command command) => command.Name is "say" or "attach";
 
-    private static string WhomOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
+    private static string TargetUserOf(ClientFrame.Command command) => command.Conference?.Whom ?? command.Fields.Whom;
 
-    /// <summary>One whom the directory does not know is taken as it is: the account may have been deleted.</summary>
     private static bool HasAuthor(ClientFrame.Command command) =>
         command.Name == "search" && ChatNames.IsUser(command.Fields.Author);
 
@@ -120,7 +145,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
 
     private string? ErasedRecipientOf(ClientFrame.Command command) =>
         !_erased.IsEmpty
-        && Writes(command)
+        && IsWrite(command)
         && command.Room is { } room
         && RoomKey.KindOf(room) == RoomKind.Direct
         && _partners.TryGetValue(RoomKey.NameOf(room), out var id)
@@ -128,7 +153,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             ? id
             : null;
 
-    private async Task<bool> TalksToAsync(string id) =>
+    private async Task<bool> HasConversationWithAsync(string id) =>
         (await host.MembershipAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;
 
     private bool IsUnresolved(string room) =>
@@ -139,7 +164,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         && ChatNames.IsUser(name)
         && !_partners.ContainsKey(name);
 
-    private async Task<ClientFrame.Command> WithUsersAsync(Caller caller, ClientFrame.Command command)
+    private async Task<ClientFrame.Command> ResolveUsersAsync(Caller caller, ClientFrame.Command command)
     {
         var ids = await directory!
             .ResolveAsync(caller, [.. command.Users.Where(ChatNames.IsUser).Distinct(StringComparer.Ordinal)])
@@ -151,9 +176,9 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         };
     }
 
-    private async Task<Result<ClientFrame.Command>> WithWhomAsync(Caller caller, ClientFrame.Command command)
+    private async Task<Result<ClientFrame.Command>> ResolveTargetUserAsync(Caller caller, ClientFrame.Command command)
     {
-        var name = WhomOf(command);
+        var name = TargetUserOf(command);
         if ((await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id))
             return Result.Of(
                 command.Conference is { } act
@@ -166,7 +191,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                         Fields = command.Fields with { Whom = id },
                     }
             );
-        // The room rejects the other acts unless it knows that exact name, as it does that of a member who was deleted since.
+        // Other actions are passed on, because the room rejects them unless it knows that exact name. It does know a
+        // member whose account was deleted.
         return command is { Conference: null, Fields.Act: RoomAct.Ban } or { Fields.Act: RoomAct.Invite }
             ? UserLookup.Unknown(name)
             : Result.Of(command);

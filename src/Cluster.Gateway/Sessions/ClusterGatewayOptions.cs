@@ -1,12 +1,18 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>How the gateway and the HTTP API read a signed-in user, and what they offer. The same on every node.</summary>
-/// <remarks>Name a claim as it stands in the token, such as <c>sub</c>: it is also found under the long name that JwtBearer gives it.</remarks>
+/// <summary>
+/// Options for how the gateway and the HTTP API identify a signed-in user, and for the features that they offer. Use
+/// the same values on every node.
+/// </summary>
+/// <remarks>
+/// Name a claim as it appears in the token, such as <c>sub</c>. It is also found under the long name that JwtBearer
+/// maps it to.
+/// </remarks>
 public sealed class ClusterGatewayOptions
 {
     /// <summary>
-    /// The claim that is the user id, 1 to 64 characters. Rooms and messages are stored under it, so it must never change for a user.
-    /// By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
+    /// The claim that is the user id, 1 to 64 characters. Rooms and messages are stored under it, so it must never
+    /// change for a user. By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
     /// </summary>
     public string? UserIdClaim { get; set; }
 
@@ -17,18 +23,22 @@ public sealed class ClusterGatewayOptions
     public string? DisplayNameClaim { get; set; }
 
     /// <summary>
-    /// Whether clients may list the public rooms that <see cref="IRoomPolicy"/> lets them join. It is off by default, because an
-    /// application may rely on names that nobody can guess.
+    /// Whether clients may list the public rooms that <see cref="IRoomPolicy"/> lets them join. It is off by default,
+    /// because an application may rely on room names being unguessable.
     /// </summary>
     public bool ListsPublicRooms { get; set; }
 
     /// <summary>
-    /// Whether hosts of a conference may make links for people without an account. Guests connect at <c>guest</c> below the
-    /// gateway's path, without the application's authentication, and can reach that one conference alone. Off by default.
+    /// Whether hosts of a conference may create links for guests without an account. Guests connect at <c>guest</c>
+    /// below the gateway's path, without the application's authentication, and can reach that one conference alone. Off
+    /// by default.
     /// </summary>
     public bool AllowsGuests { get; set; }
 
-    /// <summary>Links to the application's own pages in the header of the control centre: each title with its URL, in this order.</summary>
+    /// <summary>
+    /// Links to the application's own pages, shown in this order in the header of the control centre. Each key is a
+    /// title, and its value is the URL.
+    /// </summary>
     public IDictionary<string, string> CentreLinks { get; } =
         new OrderedDictionary<string, string>(StringComparer.Ordinal);
 }

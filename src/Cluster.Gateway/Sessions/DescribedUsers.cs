@@ -1,9 +1,15 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>The users whose profiles a connection has asked for, and of whose change it has not been told yet. Thread-safe.</summary>
+/// <summary>
+/// Tracks the users whose profiles a connection has requested, so that it can be notified once when a profile changes.
+/// Thread-safe.
+/// </summary>
 internal sealed class DescribedUsers
 {
-    /// <summary>It remembers the last so many at least, and twice as many at most.</summary>
+    /// <summary>
+    /// The size of each of the two generations. At least this many recent users are remembered, and at most twice as
+    /// many.
+    /// </summary>
     public const int Remembered = 1_000;
 
     private readonly Lock _lock = new();
@@ -25,7 +31,7 @@ internal sealed class DescribedUsers
         }
     }
 
-    /// <summary>Returns those of the users that it has, and forgets them.</summary>
+    /// <summary>Removes and returns the tracked users that are in <paramref name="changed"/>.</summary>
     public List<string> Take(IReadOnlySet<string> changed)
     {
         lock (_lock)

@@ -7,13 +7,16 @@ namespace ActorCluster.Gateway;
 /// <summary>Stores the display names with which users sign in, for other users to see. Thread-safe.</summary>
 internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients, TimeProvider time)
 {
-    private const int RememberedMax = 20_000;
-    private static readonly TimeSpan s_rememberedFor = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(500);
+    private const int CachedMax = 20_000;
+    private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
 
-    /// <summary>Waits briefly, so that the name is there before the user's first message. If it fails, the next sign-in tries again.</summary>
+    /// <summary>
+    /// Stores the user's display name unless it was stored recently. It waits briefly, so that the name is available
+    /// before the user's first message. After a failure, the next sign-in tries again.
+    /// </summary>
     public async Task NoteAsync(Credentials credentials)
     {
         if (credentials is not { User: { } user, DisplayName: { } name })
@@ -21,13 +24,15 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
         if (
             _written.TryGetValue(user, out var last)
             && last.Name == name
-            && time.GetElapsedTime(last.At) < s_rememberedFor
+            && time.GetElapsedTime(last.At) < s_cacheLifetime
         )
             return;
-        await WriteAsync(user, name).WaitAsync(s_patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await WriteAsync(user, name).WaitAsync(s_writeTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>The stored name is gone, so the next sign-in must write it again.</summary>
+    /// <summary>
+    /// Removes a user from the cache after their stored name was deleted, so that the next sign-in writes it again.
+    /// </summary>
     public void Forget(string user) => _written.TryRemove(user, out _);
 
     private async Task WriteAsync(string user, string name)
@@ -39,7 +44,7 @@ internal sealed class DisplayNameWriter(IChatHost host, IClientSessions? clients
             clients?.NotifyProfileChanged(user);
         }
 
-        if (_written.Count >= RememberedMax)
+        if (_written.Count >= CachedMax)
             _written.Clear();
         _written[user] = (name, time.GetTimestamp());
     }

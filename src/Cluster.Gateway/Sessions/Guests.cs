@@ -8,10 +8,12 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Who the holder of a guest link is, and what they may ask.</summary>
+/// <summary>Authenticates conference guests by their guest link, and limits the commands that they may send.</summary>
 internal static class Guests
 {
-    /// <summary>The only role of a guest's principal, which the application's policy, filters and directory see.</summary>
+    /// <summary>
+    /// The only role of a guest's principal, which the application's policy, filters and directory see.
+    /// </summary>
     public const string Role = "conference-guest";
 
     private const int NameCharactersMax = 40;
@@ -23,9 +25,12 @@ internal static class Guests
         "A guest can only take part in the conference of their link."
     );
 
-    /// <summary>Reads <c>Bearer LINK.SECRET.NAME</c>. The guest's own secret makes their id, so no other holder of the link can take it.</summary>
-    /// <param name="authorization">The request's header.</param>
-    /// <param name="links">Null if no guests are admitted.</param>
+    /// <summary>
+    /// Authenticates a header of the form <c>Bearer LINK.SECRET.NAME</c>. The guest's id is derived from their own
+    /// secret, so another holder of the link cannot impersonate them.
+    /// </summary>
+    /// <param name="authorization">The request's <c>Authorization</c> header.</param>
+    /// <param name="links">Validates guest links; null if the server admits no guests.</param>
     public static Credentials CredentialsOf(string authorization, GuestLinks? links)
     {
         if (links is null)
@@ -59,10 +64,13 @@ internal static class Guests
         return new Credentials(principal, link.Expires) { User = user, Guest = link };
     }
 
-    /// <summary>Null if a guest may send the command. Whatever is not listed here is rejected, also the commands of later releases.</summary>
-    /// <param name="link">The guest's.</param>
-    /// <param name="command">Its name in the protocol.</param>
-    /// <param name="room">The key of the room that it names; null for none.</param>
+    /// <summary>
+    /// Returns null if a guest may send the command, and otherwise a rejection. This is an allowlist, so new commands
+    /// are rejected by default.
+    /// </summary>
+    /// <param name="link">The link by which the guest connected.</param>
+    /// <param name="command">The command's name in the protocol.</param>
+    /// <param name="room">The key of the room that the command names; null if it names none.</param>
     public static Rejection? Check(GuestLink link, string command, string? room) =>
         command switch
         {

@@ -5,13 +5,17 @@ using System.Text;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Where a node stands among the hosts of a client; the lowest first. No rank depends on who else is there, so a node that fails changes nothing between the others.</summary>
+/// <summary>
+/// Ranks the nodes in a client's failover list, lowest first. A rank does not depend on the other nodes, so the failure
+/// of one node does not reorder the rest.
+/// </summary>
 internal static class HostRanks
 {
+    /// <summary>Ranks a node by its position in a configured list. Nodes that are not listed come last.</summary>
     public static ulong InList(string node, ImmutableArray<string> list) =>
-        list.IndexOf(node) is >= 0 and var at ? (ulong)at : ulong.MaxValue;
+        list.IndexOf(node) is >= 0 and var index ? (ulong)index : ulong.MaxValue;
 
-    /// <summary>Rendezvous hashing; the same in every process.</summary>
+    /// <summary>Ranks a node for a key by rendezvous hashing, which gives the same result in every process.</summary>
     public static ulong For(string node, string key) =>
         BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes($"{node}\n{key}")));
 }

@@ -4,16 +4,19 @@ using ActorCluster.Commands;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// An application rule that is checked before a room checks the user's role. Register it as a singleton or scoped service on every
-/// node. It applies to clients by every transport, but not to the application's own calls. New code derives from <see cref="RoomPolicy"/>.
+/// An application rule that is checked before a room checks the user's role. Register it as a singleton or scoped
+/// service on every node. It applies to clients by every transport, but not to the application's own calls. New code
+/// derives from <see cref="RoomPolicy"/>.
 /// </summary>
 /// <remarks>
-/// If a call throws, or takes longer than <c>Cluster:Limits:PolicyTimeout</c>, the request has no effect and the client is told to retry.
+/// If a call throws, or takes longer than <c>Cluster:Limits:PolicyTimeout</c>, the request has no effect and the client
+/// is told to retry.
 /// </remarks>
 public interface IRoomPolicy
 {
     /// <summary>
-    /// Decides whether a user may create, join or speak. The default <see cref="AuthorizeAsync"/> calls it, and with no other wish.
+    /// Decides whether a user may create, join or speak. The default <see cref="AuthorizeAsync"/> calls it for these
+    /// three actions only.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="wish">The effect that the request would have.</param>
@@ -22,8 +25,9 @@ public interface IRoomPolicy
     ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room);
 
     /// <summary>
-    /// Decides about one effect of a request; a request may have several. Later versions may add wishes. By default it asks
-    /// <see cref="WhyNotAsync"/> about creating, joining and speaking, and allows everything else.
+    /// Decides about one effect of a request; a request may have several. Later versions may add values to
+    /// <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/> about creating, joining and speaking, and
+    /// allows everything else.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="wish">The effect that the request would have.</param>
@@ -34,17 +38,22 @@ public interface IRoomPolicy
         wish is RoomWish.Create or RoomWish.Join or RoomWish.Speak ? WhyNotAsync(user, wish, room) : default;
 
     /// <summary>
-    /// Decides whether a user has an owner's permissions in a room without being its owner. By default users with the role
-    /// <c>admin</c> have them in every room. <see cref="AuthorizeAsync"/> applies to administrators too.
+    /// Decides whether a user has an owner's permissions in a room without being its owner. By default users with the
+    /// role <c>admin</c> have them in every room. <see cref="AuthorizeAsync"/> applies to administrators too.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
-    /// <param name="room">The room or conference. Null asks whether the user may list the rooms that they administer.</param>
+    /// <param name="room">
+    /// The room or conference. Null asks whether the user may list the rooms that they administer.
+    /// </param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
     ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
         new(Authorizer.HasAdminRole(user));
 }
 
-/// <summary>The effects that <see cref="IRoomPolicy"/> checks. Leaving, blocking and deleting one's own message are always allowed.</summary>
+/// <summary>
+/// The requested actions that <see cref="IRoomPolicy"/> checks. Leaving, blocking and deleting one's own message are
+/// always allowed.
+/// </summary>
 public enum RoomWish
 {
     /// <summary>The user creates a room or a conference, also by joining one that does not exist.</summary>
@@ -56,7 +65,9 @@ public enum RoomWish
     /// <summary>The user sends or changes a message, reacts, types, uploads a file, or sets a room's data.</summary>
     Speak,
 
-    /// <summary>The user gets a room's events, files, members or description, or takes part in a conference's media.</summary>
+    /// <summary>
+    /// The user gets a room's events, files, members or description, or takes part in a conference's media.
+    /// </summary>
     Read,
 
     /// <summary>The user searches the room's messages.</summary>
@@ -65,7 +76,9 @@ public enum RoomWish
     /// <summary>The room appears in a list, with its title and counts.</summary>
     List,
 
-    /// <summary>The user changes the room, its pins or another user's standing in it, or deletes another user's message.</summary>
+    /// <summary>
+    /// The user changes the room, its pins or another user's role or membership, or deletes another user's message.
+    /// </summary>
     Moderate,
 
     /// <summary>The user invites another user.</summary>

@@ -7,17 +7,27 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The keys of cookies and bearer tokens and their revocations, encrypted in the cluster's database.</summary>
+/// <summary>
+/// Stores the ASP.NET Core Data Protection keys and their revocations, encrypted, in the cluster's database. These keys
+/// protect cookies and bearer tokens.
+/// </summary>
 /// <remarks>
-/// Rows are numbered without gaps, so the last number tells whether anything was added. The framework's calls block, as it
-/// demands, and throw <see cref="IOException"/> if the database is unavailable.
+/// Rows are numbered without gaps, so the last number shows whether anything was added. The methods of
+/// <see cref="IXmlRepository"/> block, because that interface is synchronous, and throw <see cref="IOException"/> if
+/// the database is unavailable.
 /// </remarks>
 internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy<SecretBox> box) : IXmlRepository
 {
-    /// <summary>A write is repeated only when another one has succeeded.</summary>
+    /// <summary>
+    /// The maximum number of attempts of a write. A write is retried only when a concurrent write has taken its row
+    /// number.
+    /// </summary>
     public const int AttemptsMax = 100;
 
-    /// <summary>The framework's interfaces have no parameter that could carry this from <see cref="TryStoreAfter"/>.</summary>
+    /// <summary>
+    /// The row that the new row must directly follow; null for any. It is thread-static because the framework's
+    /// interfaces have no parameter to pass it from <see cref="TryStoreAfter"/> to <see cref="StoreElement"/>.
+    /// </summary>
     [ThreadStatic]
     private static long? s_onlyAfter;
 
@@ -29,31 +39,33 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
     public void UseIn(KeyManagementOptions keys)
     {
         keys.XmlRepository = this;
-        keys.XmlEncryptor = new NullXmlEncryptor(); // This class encrypts.
+        keys.XmlEncryptor = new NullXmlEncryptor(); // This class encrypts the elements itself.
     }
 
     public IReadOnlyCollection<XElement> GetAllElements() =>
-        Run(
-            async (db, name) =>
+        RunBlocking(
+            async (db, tableName) =>
             {
                 var elements = new List<XElement>();
-                // Newest first, so that a rotation of the secret that is interrupted never keeps a key and loses its revocation.
+                // Rows are re-encrypted newest first, so that an interrupted rotation of the secret never keeps a key
+                // but loses its revocation.
                 var rows = await db.ReadAsync(
                         row => (row.GetInt64(0), row.GetString(1)),
-                        $"SELECT number, data FROM {name} ORDER BY number DESC"
+                        $"SELECT number, data FROM {tableName} ORDER BY number DESC"
                     )
                     .ConfigureAwait(false);
                 foreach (var (number, data) in rows)
                 {
-                    if (box.Value.Open(data) is not { } opened)
-                        continue; // Of a secret that is gone: its cookies are, too.
-                    elements.Insert(0, XElement.Parse(opened.Text));
-                    if (opened.IsCurrent)
+                    // Skip a row that was encrypted with a retired secret. The cookies of its key are no longer valid.
+                    if (box.Value.Open(data) is not { } decrypted)
+                        continue;
+                    elements.Insert(0, XElement.Parse(decrypted.Text));
+                    if (decrypted.IsCurrent)
                         continue;
                     await db.RunAsync(
-                            $"UPDATE {name} SET data = @data WHERE number = @number",
+                            $"UPDATE {tableName} SET data = @data WHERE number = @number",
                             ("number", number),
-                            ("data", box.Value.Close(opened.Text))
+                            ("data", box.Value.Close(decrypted.Text))
                         )
                         .ConfigureAwait(false);
                 }
@@ -64,20 +76,21 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
     /// <summary>Stores a key or a revocation, or throws.</summary>
     public void StoreElement(XElement element, string friendlyName)
     {
-        if (KeyRules.Fault(element, DateTimeOffset.UtcNow) is { } fault)
-            throw new InvalidOperationException(fault);
+        if (KeyRules.Fault(element, DateTimeOffset.UtcNow) is { } error)
+            throw new InvalidOperationException(error);
         var onlyAfter = s_onlyAfter;
         var data = box.Value.Close(element.ToString(SaveOptions.DisableFormatting));
-        var isStored = Run(
-            async (db, name) =>
+        var isStored = RunBlocking(
+            async (db, tableName) =>
             {
                 for (var attempt = 0; attempt < (onlyAfter is null ? AttemptsMax : 1); attempt++)
                 {
-                    // Under a server's stricter default isolation, a taken number would be an error.
+                    // The explicit transaction sets the isolation level. Under a server's stricter default level, a row
+                    // number that is taken would cause an error.
                     await using var transaction = await db.BeginAsync().ConfigureAwait(false);
-                    var last = onlyAfter ?? await db.CountAsync(LastNumberIn(name)).ConfigureAwait(false);
+                    var last = onlyAfter ?? await db.CountAsync(LastNumberQuery(tableName)).ConfigureAwait(false);
                     var added = await db.RunAsync(
-                            $"INSERT INTO {name} VALUES(@number, @data) ON CONFLICT DO NOTHING",
+                            $"INSERT INTO {tableName} VALUES(@number, @data) ON CONFLICT DO NOTHING",
                             ("number", last + 1),
                             ("data", data)
                         )
@@ -95,7 +108,9 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
             );
     }
 
-    /// <summary>Creates a key, unless anything was stored after the row <paramref name="last"/>; then it returns null.</summary>
+    /// <summary>
+    /// Creates a key, or returns null if anything was stored after the row numbered <paramref name="last"/>.
+    /// </summary>
     public static IKey? TryStoreAfter(long last, Func<IKey> create)
     {
         s_onlyAfter = last;
@@ -113,15 +128,15 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         }
     }
 
-    /// <summary>The number of the newest row; 0 if there is none.</summary>
+    /// <summary>Returns the number of the newest row; 0 if there is none.</summary>
     /// <exception cref="IOException">The database is unavailable.</exception>
     public Task<long> LastNumberAsync() =>
-        GuardAsync(async () =>
+        TranslateErrorsAsync(async () =>
         {
             var reader = _reader ??= new StoreReader(store(), connectionsMax: 1);
             return (
                 await reader
-                    .ReadAsync(new StoreStatement(LastNumberIn(store().Table(table))), row => row.GetInt64(0))
+                    .ReadAsync(new StoreStatement(LastNumberQuery(store().Table(table))), row => row.GetInt64(0))
                     .ConfigureAwait(false)
             )[0];
         });
@@ -129,9 +144,9 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
     /// <inheritdoc cref="LastNumberAsync" />
     public long LastNumber() => LastNumberAsync().GetAwaiter().GetResult();
 
-    private static string LastNumberIn(string name) => $"SELECT coalesce(max(number), 0) FROM {name}";
+    private static string LastNumberQuery(string tableName) => $"SELECT coalesce(max(number), 0) FROM {tableName}";
 
-    private async Task<T> GuardAsync<T>(Func<Task<T>> work)
+    private async Task<T> TranslateErrorsAsync<T>(Func<Task<T>> work)
     {
         try
         {
@@ -146,8 +161,8 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
         }
     }
 
-    private T Run<T>(Func<StoreSession, string, Task<T>> work) =>
-        GuardAsync(async () =>
+    private T RunBlocking<T>(Func<StoreSession, string, Task<T>> work) =>
+        TranslateErrorsAsync(async () =>
             {
                 await using var db = await store()
                     .OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)

@@ -3,12 +3,17 @@ using System.Collections.Concurrent;
 namespace ActorCluster.Gateway;
 
 /// <summary>An HTTP response that streams a room, or a connection to the hub.</summary>
-/// <param name="Credentials">Whose it is.</param>
-/// <param name="Subscriber">Has its subscriptions.</param>
-/// <param name="SignOut">Ends it so that the client does not reconnect; null if there is no such way.</param>
+/// <param name="Credentials">The credentials of the stream's user.</param>
+/// <param name="Subscriber">The owner of the stream's subscriptions.</param>
+/// <param name="SignOut">
+/// Ends the stream so that the client does not reconnect; null if the transport cannot do that.
+/// </param>
 internal sealed record OpenStream(Credentials Credentials, Subscriber Subscriber, Action? SignOut = null);
 
-/// <summary>The connections that are no WebSockets, so that they end and are rechecked for the same reasons. Thread-safe.</summary>
+/// <summary>
+/// Tracks the server-sent event streams and hub connections, so that they are ended and rechecked for the same reasons
+/// as WebSocket sessions. Thread-safe.
+/// </summary>
 internal sealed class OpenStreams
 {
     private readonly ConcurrentDictionary<CancellationTokenSource, OpenStream> _open = new();
@@ -16,12 +21,13 @@ internal sealed class OpenStreams
     /// <summary>Runs a stream, which must end when its token is cancelled.</summary>
     public async Task RunAsync(OpenStream stream, Func<CancellationToken, Task> serve, CancellationToken aborted)
     {
-        var ending = new CancellationTokenSource(); // Not disposed: it has no timer, and may be cancelled while the stream ends.
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(ending.Token, aborted);
+        // This source is not disposed, because it has no timer and may be cancelled while the stream ends.
+        var ending = new CancellationTokenSource();
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(ending.Token, aborted);
         _open[ending] = stream;
         try
         {
-            await serve(either.Token).ConfigureAwait(false);
+            await serve(linked.Token).ConfigureAwait(false);
         }
         finally
         {
@@ -32,7 +38,7 @@ internal sealed class OpenStreams
     public IEnumerable<Subscriber> SubscribersOf(string user) =>
         _open.Select(stream => stream.Value.Subscriber).Where(subscriber => subscriber.User == user);
 
-    /// <summary>Returns how many were ended.</summary>
+    /// <summary>Ends the streams whose credentials match, and returns their number.</summary>
     public int End(Func<Credentials, bool> matches, bool isSignOut = false)
     {
         var found = _open.Where(stream => matches(stream.Value.Credentials)).ToList();

@@ -1,40 +1,49 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Counts the notices "your rooms have changed" that a connection has caused itself, and need not be told of. Thread-safe.</summary>
-/// <remarks>Notices are all alike. If another's is dropped in place of the connection's own, the own one is passed on later.</remarks>
+/// <summary>
+/// Counts the "room list changed" notifications that a connection's own commands will cause, so that they are not sent
+/// back to it. Thread-safe.
+/// </summary>
+/// <remarks>
+/// The notifications are indistinguishable. If one from another source is dropped instead, the connection's own is sent
+/// later in its place.
+/// </remarks>
 internal sealed class OwnNotices
 {
-    /// <summary>A notice may get lost.</summary>
-    private static readonly TimeSpan s_comesWithin = TimeSpan.FromSeconds(2);
+    /// <summary>How long a notification is expected. The wait is limited because a notification may be lost.</summary>
+    private static readonly TimeSpan s_expectationTimeout = TimeSpan.FromSeconds(2);
 
     private int _expected;
-    private TimeSpan _until;
+    private TimeSpan _expectedUntil;
 
     public void Expect(TimeSpan now)
     {
         lock (this)
         {
-            _expected = now < _until ? _expected + 1 : 1;
-            _until = now + s_comesWithin;
+            _expected = now < _expectedUntil ? _expected + 1 : 1;
+            _expectedUntil = now + s_expectationTimeout;
         }
     }
 
-    /// <summary>Counts one off. False if none was expected.</summary>
+    /// <summary>Consumes one expected notification. Returns false if none was expected.</summary>
     public bool TryTake(TimeSpan now)
     {
         lock (this)
         {
-            if (_expected == 0 || now >= _until)
+            if (_expected == 0 || now >= _expectedUntil)
                 return false;
             _expected--;
             return true;
         }
     }
 
-    /// <summary>A command has caused none after all. True if another's notice was dropped in its place.</summary>
+    /// <summary>
+    /// Withdraws the expectation for a command that did not change the list. Returns true if a notification from
+    /// another source was already dropped in its place.
+    /// </summary>
     public bool Cancel(TimeSpan now)
     {
         lock (this)
-            return now < _until && !TryTake(now);
+            return now < _expectedUntil && !TryTake(now);
     }
 }

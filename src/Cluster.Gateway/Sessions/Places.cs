@@ -1,23 +1,23 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Bounds what is under way at once. Thread-safe.</summary>
-/// <param name="perUser">Most for one user.</param>
-/// <param name="all">Most for all of them.</param>
-internal sealed class Places(int perUser, int all)
+/// <summary>Limits the number of concurrent operations, per user and in total. Thread-safe.</summary>
+/// <param name="perUser">The maximum for one user.</param>
+/// <param name="total">The maximum for all users together.</param>
+internal sealed class Places(int perUser, int total)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, int> _users = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _takenByUser = new(StringComparer.Ordinal);
     private int _taken;
 
-    /// <summary>Takes a place, to be given back with <see cref="Leave"/>; false when there is none.</summary>
+    /// <summary>Takes a slot, which must be released with <see cref="Leave"/>. Returns false if none is free.</summary>
     public bool TryEnter(string user)
     {
         lock (_lock)
         {
-            var own = _users.GetValueOrDefault(user);
-            if (own >= perUser || _taken >= all)
+            var takenByUser = _takenByUser.GetValueOrDefault(user);
+            if (takenByUser >= perUser || _taken >= total)
                 return false;
-            _users[user] = own + 1;
+            _takenByUser[user] = takenByUser + 1;
             _taken++;
             return true;
         }
@@ -28,8 +28,8 @@ internal sealed class Places(int perUser, int all)
         lock (_lock)
         {
             _taken--;
-            if (--_users[user] == 0)
-                _users.Remove(user);
+            if (--_takenByUser[user] == 0)
+                _takenByUser.Remove(user);
         }
     }
 }

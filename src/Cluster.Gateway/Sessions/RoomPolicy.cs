@@ -3,10 +3,16 @@ using ActorCluster.Commands;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The base class of a policy that decides about every <see cref="RoomWish"/>. Register it as <see cref="IRoomPolicy"/>.</summary>
+/// <summary>
+/// The base class of a policy that decides about every <see cref="RoomWish"/>. Register it as
+/// <see cref="IRoomPolicy"/>.
+/// </summary>
 public abstract class RoomPolicy : IRoomPolicy
 {
-    /// <summary>Decides about one effect of a request; a request may have several. Later versions may add wishes.</summary>
+    /// <summary>
+    /// Decides about one effect of a request; a request may have several. Later versions may add values to
+    /// <see cref="RoomWish"/>.
+    /// </summary>
     /// <inheritdoc cref="IRoomPolicy.AuthorizeAsync" path="/*[not(self::summary)]" />
     public abstract ValueTask<string?> AuthorizeAsync(
         ClaimsPrincipal user,

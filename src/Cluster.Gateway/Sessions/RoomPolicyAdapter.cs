@@ -9,10 +9,14 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Lets the dispatcher ask an <see cref="IRoomPolicy"/>.</summary>
+/// <summary>
+/// Adapts the application's <see cref="IRoomPolicy"/> to the interface that the command dispatcher calls.
+/// </summary>
 internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
 {
-    /// <summary>Null if the application has registered no policy.</summary>
+    /// <summary>
+    /// Creates the authorizer for the registered policy. Returns null if the application has registered none.
+    /// </summary>
     public static Authorizer? AuthorizerOf(IServiceProvider services, IGatewayNode node)
     {
         if (!ApplicationCalls.IsRegistered<IRoomPolicy>(services))
@@ -30,12 +34,12 @@ internal sealed class RoomPolicyAdapter(IRoomPolicy policy) : IApplicationPolicy
         RoomEffects effect,
         string room,
         CancellationToken cancel
-    ) => policy.AuthorizeAsync(user, WishOf(effect), room, cancel);
+    ) => policy.AuthorizeAsync(user, ToRoomWish(effect), room, cancel);
 
     public ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
         policy.IsAdminAsync(user, room, cancel);
 
-    private static RoomWish WishOf(RoomEffects effect) =>
+    private static RoomWish ToRoomWish(RoomEffects effect) =>
         effect switch
         {
             RoomEffects.Create => RoomWish.Create,

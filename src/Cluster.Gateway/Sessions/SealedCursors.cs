@@ -4,11 +4,15 @@ using ActorCluster.Commands;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Encrypts positions in lists with the cluster's secret. Thread-safe.</summary>
+/// <summary>
+/// Encrypts the paging cursors of lists with the cluster's secret, so that clients cannot read them. Thread-safe.
+/// </summary>
 internal sealed class SealedCursors(Func<ImmutableArray<string>> secrets) : ICursorSeal
 {
-    /// <summary>No room's key begins with a space.</summary>
+    /// <summary>Distinguishes an encrypted cursor from a plain one, because no room key begins with a space.</summary>
     private const string Prefix = " sealed:";
+
+    /// <summary>The length of the nonce and the tag that <see cref="SecretBox"/> adds to every text.</summary>
     private const int BytesMin = 28;
 
     private readonly Lazy<SecretBox> _box = new(() =>

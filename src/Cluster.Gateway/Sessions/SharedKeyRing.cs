@@ -7,47 +7,61 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Caches the Data Protection keys, and follows what any node creates or revokes. Thread-safe.</summary>
+/// <summary>
+/// Caches the Data Protection keys, and picks up the keys that any node creates or revokes. Thread-safe.
+/// </summary>
 /// <remarks>
-/// The framework's own cache notices another node's change only after a day, and answers with revoked keys while it reloads.
-/// Here a ring that is known to be outdated is never used. While the database is unavailable, the last ring stays in use.
+/// The framework's own cache notices another node's change only after a day, and returns revoked keys while it reloads.
+/// This cache never uses a key ring that is known to be outdated. While the database is unavailable, the last ring
+/// stays in use.
 /// </remarks>
-/// <param name="repository">Where the keys are.</param>
-/// <param name="manager">Tells of changes that this node makes.</param>
+/// <param name="repository">The repository that stores the keys.</param>
+/// <param name="manager">Signals the changes that this node makes.</param>
 /// <param name="read">Reads a new ring by the framework's rules, which may create a key.</param>
 internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manager, Func<IKeyRing> read)
     : IKeyRingProvider,
         IDisposable,
         IAsyncDisposable
 {
-    /// <summary>A load may have begun before the change, and the next may create a key.</summary>
+    /// <summary>
+    /// The maximum number of reloads in one call. One load may have started before the change, and the next may itself
+    /// create a key.
+    /// </summary>
     private const int LoadsMax = 3;
 
     private static readonly TimeSpan s_checkEvery = TimeSpan.FromSeconds(1);
 
-    /// <summary>Keys also become active and expire without a write.</summary>
+    /// <summary>
+    /// The interval of unconditional reloads, which are needed because keys become active and expire without a write.
+    /// </summary>
     private static readonly TimeSpan s_reloadEvery = TimeSpan.FromMinutes(5);
 
-    /// <summary>Anybody can send a token with an unknown key, so that must not cost a query each time.</summary>
+    /// <summary>
+    /// The minimum interval between lookups of unknown keys. Any client can send a token with an unknown key, so that
+    /// must not cost a query each time.
+    /// </summary>
     private static readonly TimeSpan s_lookUpEvery = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan s_lookUpWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_lookUpTimeout = TimeSpan.FromSeconds(3);
 
     private readonly Lock _gate = new();
-    private readonly PeriodicTimer _clock = new(s_checkEvery);
+    private readonly PeriodicTimer _pollTimer = new(s_checkEvery);
     private volatile Ring? _ring;
     private volatile bool _isUnavailable;
     private Task<Ring>? _loading;
-    private Task? _watching;
+    private Task? _polling;
     private Task _lookUp = Task.CompletedTask;
     private long _lookedUpAt;
 
-    /// <summary>Takes the place of the framework's cache wherever a <see cref="KeyRepository"/> holds the keys.</summary>
+    /// <summary>
+    /// Replaces the framework's key ring cache with this class whenever a <see cref="KeyRepository"/> stores the keys.
+    /// </summary>
     public static void AddTo(IServiceCollection services)
     {
-        // It would read the keys at the start, when the database may not be there yet. The first request does as well.
-        if (Registered("DataProtectionHostedService") is { } early)
-            services.Remove(early);
-        if (Registered("KeyRingProvider") is not { ImplementationType: { } stock } cache)
+        // This hosted service would read the keys at startup, when the database may not exist yet. The first request
+        // reads them anyway.
+        if (FindRegistration("DataProtectionHostedService") is { } hostedService)
+            services.Remove(hostedService);
+        if (FindRegistration("KeyRingProvider") is not { ImplementationType: { } defaultProviderType } cache)
             return;
         services.Remove(cache);
         services.AddSingleton(provider =>
@@ -57,15 +71,15 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
                 provider.GetRequiredService<IOptions<KeyManagementOptions>>().Value.XmlRepository
                     is KeyRepository repository
                 ? new SharedKeyRing(repository, manager, () =>
-                    Stock(new AutomaticKeys(manager, repository)).GetCurrentKeyRing()
+                    CreateDefaultProvider(new AutomaticKeys(manager, repository)).GetCurrentKeyRing()
                 )
-                : Stock(manager);
+                : CreateDefaultProvider(manager);
 
-            IKeyRingProvider Stock(IKeyManager keys) =>
-                (IKeyRingProvider)ActivatorUtilities.CreateInstance(provider, stock, keys);
+            IKeyRingProvider CreateDefaultProvider(IKeyManager keys) =>
+                (IKeyRingProvider)ActivatorUtilities.CreateInstance(provider, defaultProviderType, keys);
         });
 
-        ServiceDescriptor? Registered(string type) =>
+        ServiceDescriptor? FindRegistration(string type) =>
             services.FirstOrDefault(service => !service.IsKeyedService && service.ImplementationType?.Name == type);
     }
 
@@ -75,14 +89,16 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
 
     public ValueTask DisposeAsync() => new(StopAsync());
 
-    /// <summary>Waits for the queries under way, which would otherwise open the database after the host has stopped.</summary>
+    /// <summary>
+    /// Waits for the running queries, which would otherwise open the database after the host has stopped.
+    /// </summary>
     private async Task StopAsync()
     {
-        _clock.Dispose();
+        _pollTimer.Dispose();
         Task running;
         lock (_gate)
-            running = Task.WhenAll(_lookUp, _watching ?? Task.CompletedTask, _loading ?? Task.CompletedTask);
-        await running.WaitAsync(s_lookUpWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            running = Task.WhenAll(_lookUp, _polling ?? Task.CompletedTask, _loading ?? Task.CompletedTask);
+        await running.WaitAsync(s_lookUpTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private Ring Current()
@@ -93,15 +109,16 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         return ring;
     }
 
-    /// <summary>Callers share one load, and its failure.</summary>
+    /// <summary>Loads the key ring. Concurrent callers share one load, and its failure.</summary>
     private Task<Ring> LoadAsync()
     {
         lock (_gate)
         {
             if (_loading is { IsCompleted: false })
                 return _loading;
-            using var detached = ExecutionContext.SuppressFlow(); // The watch must not keep the first request alive.
-            _watching ??= Task.Run(WatchAsync);
+            // The polling task must not keep the first request's context alive.
+            using var detached = ExecutionContext.SuppressFlow();
+            _polling ??= Task.Run(PollAsync);
             return _loading = Task.Run(async () =>
             {
                 var changedHere = manager.GetCacheExpirationToken();
@@ -111,20 +128,23 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         }
     }
 
-    private async Task WatchAsync()
+    private async Task PollAsync()
     {
-        Ring? replaced = null;
+        Ring? lastReloaded = null;
         var reloadedAt = Stopwatch.GetTimestamp();
-        while (await _clock.WaitForNextTickAsync().ConfigureAwait(false))
+        while (await _pollTimer.WaitForNextTickAsync().ConfigureAwait(false))
         {
             await CheckAsync().ConfigureAwait(false);
             if (_isUnavailable || _ring is not { } ring)
                 continue;
-            if ((!ring.IsOutdated || ring == replaced) && Stopwatch.GetElapsedTime(reloadedAt) < s_reloadEvery)
+            var needsReload = ring.IsOutdated && ring != lastReloaded;
+            if (!needsReload && Stopwatch.GetElapsedTime(reloadedAt) < s_reloadEvery)
                 continue;
-            replaced = ring; // If this fails, requests try again.
+            lastReloaded = ring;
             reloadedAt = Stopwatch.GetTimestamp();
-            await ((Task)LoadAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The framework logs the cause.
+
+            // If the load fails, the framework logs the cause, and requests try again.
+            await ((Task)LoadAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -135,22 +155,25 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
         try
         {
             if (await repository.LastNumberAsync().ConfigureAwait(false) != ring.LastNumber)
-                ring.Outdate();
+                ring.MarkOutdated();
             _isUnavailable = false;
         }
         catch (Exception)
         {
-            _isUnavailable = true; // The node reports that itself, and no failure may end the watch.
+            // The node reports a database outage itself, and no failure may end the polling.
+            _isUnavailable = true;
         }
     }
 
-    /// <summary>The ring after a look at the database, for a key that another node may have created a moment ago.</summary>
+    /// <summary>
+    /// Checks the database for a key that another node may have just created, and returns the current ring.
+    /// </summary>
     private Ring LookUp()
     {
         if (_isUnavailable)
             return Current();
         Task lookUp;
-        TimeSpan left;
+        TimeSpan remaining;
         lock (_gate)
         {
             if (_lookUp.IsCompleted && Stopwatch.GetElapsedTime(_lookedUpAt) >= s_lookUpEvery)
@@ -159,11 +182,12 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
                 _lookUp = Task.Run(CheckAsync);
             }
             lookUp = _lookUp;
-            left = s_lookUpWithin - Stopwatch.GetElapsedTime(_lookedUpAt);
+            remaining = s_lookUpTimeout - Stopwatch.GetElapsedTime(_lookedUpAt);
         }
-        // Counted from the query's start, so that a silent database does not block a thread for each further request.
-        if (left > TimeSpan.Zero)
-            lookUp.Wait(left);
+        // The timeout counts from the query's start, so that an unresponsive database does not block a thread for each
+        // further request.
+        if (remaining > TimeSpan.Zero)
+            lookUp.Wait(remaining);
         return Current();
     }
 
@@ -181,7 +205,7 @@ internal sealed class SharedKeyRing(KeyRepository repository, IKeyManager manage
 
         public Guid DefaultKeyId => _keys.DefaultKeyId;
 
-        public void Outdate() => _isChangedElsewhere = true;
+        public void MarkOutdated() => _isChangedElsewhere = true;
 
         public IAuthenticatedEncryptor? GetAuthenticatedEncryptorByKeyId(Guid keyId, out bool isRevoked) =>
             _keys.GetAuthenticatedEncryptorByKeyId(keyId, out isRevoked)

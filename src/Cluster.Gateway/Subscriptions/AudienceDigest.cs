@@ -2,14 +2,17 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A run of events about a webinar's audience, which a stream has passed and not yet told its client.</summary>
-/// <param name="From">The sequence number of the first.</param>
-/// <param name="Since">When the stream passed it.</param>
+/// <summary>
+/// A summary of consecutive events about a webinar's audience, which a subscription has read but not yet sent to its
+/// client.
+/// </summary>
+/// <param name="From">The sequence number of the first event.</param>
+/// <param name="Since">The monotonic time at which the subscription read the first event.</param>
 internal sealed record AudienceDigest(long From, TimeSpan Since)
 {
-    private static readonly TimeSpan s_heldMin = TimeSpan.FromSeconds(2),
-        s_heldMax = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_heldPerMember = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_delayMin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_delayMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_delayPerMember = TimeSpan.FromMilliseconds(100);
 
     public long Seq { get; private init; }
 
@@ -21,9 +24,12 @@ internal sealed record AudienceDigest(long From, TimeSpan Since)
 
     private int Members { get; init; }
 
-    /// <summary>The larger the audience, the less one more means. So a client's bytes hardly grow with its size.</summary>
+    /// <summary>
+    /// The time at which to send the digest. The delay grows with the audience, where a single join matters less, so a
+    /// client's traffic hardly depends on the audience's size.
+    /// </summary>
     public TimeSpan DueAt =>
-        Since + TimeSpan.FromTicks(Math.Clamp(Members * s_heldPerMember.Ticks, s_heldMin.Ticks, s_heldMax.Ticks));
+        Since + TimeSpan.FromTicks(Math.Clamp(Members * s_delayPerMember.Ticks, s_delayMin.Ticks, s_delayMax.Ticks));
 
     public AudienceDigest With(RoomItem item) =>
         this with

@@ -6,36 +6,50 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What <see cref="RoomSubscription.ReadAsync"/> has found.</summary>
+/// <summary>The result of <see cref="RoomSubscription.ReadAsync"/>.</summary>
 internal enum ReadOutcome
 {
-    /// <summary>What this node has in memory, perhaps nothing. The subscription is woken when there is more.</summary>
+    /// <summary>
+    /// The items, if any, came from this node's memory. The subscription is woken when there are more.
+    /// </summary>
     Current,
 
-    /// <summary>Items of the journal. More may follow without a wake-up.</summary>
+    /// <summary>The items came from the journal. More may be available without a wake-up.</summary>
     Behind,
 
-    /// <summary>The next items have expired, and the cursor has passed them. Tell the client, and read again.</summary>
+    /// <summary>
+    /// The next items have expired, and the cursor has moved past them. Notify the client, and read again.
+    /// </summary>
     Skipped,
 
-    /// <summary>The database or the room does not answer. Read again after <see cref="RoomSubscription.RetryAfter"/>.</summary>
+    /// <summary>
+    /// The database or the room did not reply. Read again after <see cref="RoomSubscription.RetryAfter"/>.
+    /// </summary>
     Unavailable,
 }
 
-/// <summary>One user's stream of one room: what it shows, from where, and until when. A transport's subclass only frames it.</summary>
-/// <remarks>One reader at a time reads and moves the cursor. Any thread may recheck or close it.</remarks>
-/// <param name="subscriber">Its connection.</param>
+/// <summary>
+/// One user's subscription to the events of one room. It decides which items the user may see, and when the stream
+/// ends. Each transport has a subclass that only encodes and sends the items.
+/// </summary>
+/// <remarks>
+/// Only one reader at a time may read and move the cursor. Any thread may close the subscription or start a recheck,
+/// which asks the application's policy again whether the user may read the room.
+/// </remarks>
+/// <param name="subscriber">The connection that owns the subscription.</param>
 /// <param name="key">The room's key.</param>
-/// <param name="room">The room as the client calls it.</param>
-/// <param name="start">From <see cref="Subscriber.FindStartAsync"/>, or from the reply to a join.</param>
+/// <param name="room">The room's address, as the client names it.</param>
+/// <param name="start">
+/// The start position, from <see cref="Subscriber.FindStartAsync"/> or from the reply to a join.
+/// </param>
 internal abstract class RoomSubscription(Subscriber subscriber, string key, string room, StreamStart start)
     : IRoomSubscriber
 {
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
     private readonly int _rechecksAtStart = start.Rechecks;
-    private volatile RoomRelay? _relay;
-    private volatile int _openRechecks;
+    private volatile RoomRelay? _fanout;
+    private volatile int _pendingRechecks;
     private volatile bool _isClosed;
     private (long Since, GrowthCursor Cursor)? _growth;
 
@@ -47,23 +61,36 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
 
     public bool OnlyWatches => subscriber.OnlyWatches;
 
-    /// <summary>Of the membership that is streamed.</summary>
+    /// <summary>The range of events that the user may read during the membership that is being streamed.</summary>
     public RoomAccess Access { get; set; } = start.Access;
 
-    /// <summary>What the cursor has passed and the client is yet to get; null for nothing.</summary>
+    /// <summary>
+    /// The audience events that the cursor has passed but that the client has not received yet; null if there are none.
+    /// </summary>
     public AudienceDigest? Held { get; private set; }
 
-    /// <summary>The cursor: the last sequence number that the client was given, or that is <see cref="Held"/>.</summary>
+    /// <summary>
+    /// The cursor: the last sequence number that was sent to the client or added to <see cref="Held"/>.
+    /// </summary>
     public long After { get; set; } = start.Access.Clamp(start.After);
 
-    /// <summary>Null while nothing may be shown: before it is open, during a recheck, and after its end.</summary>
-    public RoomRelay? Relay => _openRechecks == 0 && !_isClosed ? _relay : null;
+    /// <summary>
+    /// The node's shared fanout of the room's events. Null while nothing may be sent: before the subscription opens,
+    /// during a recheck, and after it closes.
+    /// </summary>
+    public RoomRelay? Relay => _pendingRechecks == 0 && !_isClosed ? _fanout : null;
 
-    /// <summary>The same, but also null unless this node knows that the user is still a member. The cursor may lag behind.</summary>
-    public RoomRelay? RelayOfMember => Relay is { } relay && relay.HasNoneFrom(After, EndsWith) ? relay : null;
+    /// <summary>
+    /// Like <see cref="Relay"/>, but also null unless this node knows that the user is still a member. The cursor may
+    /// not have reached the end of the membership yet.
+    /// </summary>
+    public RoomRelay? RelayOfMember => Relay is { } fanout && fanout.HasNoneFrom(After, EndsWith) ? fanout : null;
 
-    /// <summary>The database has gone back, so the client must open a new subscription from its cursor.</summary>
-    public bool IsOutdated => _relay is { IsOutdated: true };
+    /// <summary>
+    /// True if the database has reverted to an earlier state. The client must then open a new subscription from its
+    /// cursor.
+    /// </summary>
+    public bool IsOutdated => _fanout is { IsOutdated: true };
 
     public void Open()
     {
@@ -73,32 +100,35 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
             _ = RecheckAsync();
         }
 
-        Interlocked.Exchange(ref _relay, subscriber.Relays.Follow(key, this));
+        Interlocked.Exchange(ref _fanout, subscriber.Relays.Follow(key, this));
 
-        // It may have been closed before its relay was known. Whoever comes last takes it off, or the relay would call it for ever.
+        // Close may have run before the fanout was assigned. The later of the two calls must unsubscribe, or the fanout
+        // would notify this subscription forever.
         if (_isClosed)
             Close();
         else
             Wake();
     }
 
-    /// <summary>Call it under no lock. A second call is harmless.</summary>
+    /// <summary>Unsubscribes from the room. The caller must not hold a lock. A second call is harmless.</summary>
     public void Close()
     {
         Interlocked.Exchange(ref _isClosed, true);
         subscriber.Remove(this);
-        _relay?.Remove(this);
+        _fanout?.Remove(this);
     }
 
-    /// <summary>Shows nothing from now on. Follow each call with one of <see cref="RecheckAsync"/>.</summary>
-    public void Suspend() => Interlocked.Increment(ref _openRechecks);
+    /// <summary>Stops sending items. Each call must be followed by one call of <see cref="RecheckAsync"/>.</summary>
+    public void Suspend() => Interlocked.Increment(ref _pendingRechecks);
 
-    /// <summary>Goes on if the policy allows reading. Else it ends, and returns false.</summary>
+    /// <summary>
+    /// Resumes the subscription if the policy still allows reading. Otherwise ends it and returns false.
+    /// </summary>
     public async Task<bool> RecheckAsync()
     {
         if (await subscriber.WhyNotAsync(RoomEffects.Read, key).ConfigureAwait(false) is not { } rejection)
         {
-            Interlocked.Decrement(ref _openRechecks);
+            Interlocked.Decrement(ref _pendingRechecks);
             Wake();
             return true;
         }
@@ -107,25 +137,31 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         return false;
     }
 
-    /// <summary>Ends it for the policy's reason. The user leaves a conference, whose media would go on without the stream.</summary>
+    /// <summary>
+    /// Ends the subscription with the policy's rejection. In a conference the user also leaves, because the media would
+    /// continue without the subscription.
+    /// </summary>
     public Task RevokeAsync(Rejection reason)
     {
         End(reason);
         return ConferenceKey.Is(key) ? subscriber.LeaveAsync(key) : Task.CompletedTask;
     }
 
-    /// <summary>Adds the items that follow the cursor without a gap to an empty list. Pass each through <see cref="Take"/>.</summary>
-    /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
+    /// <summary>
+    /// Adds the consecutive items after the cursor to an empty list. The caller must pass each through
+    /// <see cref="Take"/>.
+    /// </summary>
+    /// <exception cref="InvalidDataException">A newer release wrote one of the items.</exception>
     public async ValueTask<ReadOutcome> ReadAsync(List<RoomItem> into, int max)
     {
-        if (Relay is not { } relay)
+        if (Relay is not { } fanout)
             return ReadOutcome.Current;
         var outcome =
-            relay.TryRead(After, into, max, out var last) || last is null
+            fanout.TryRead(After, into, max, out var last) || last is null
                 ? ReadOutcome.Current
-                : await ReadJournalAsync(relay, last.Value, into, max).ConfigureAwait(false);
+                : await ReadJournalAsync(fanout, last.Value, into, max).ConfigureAwait(false);
         if (Relay is null)
-            into.Clear(); // They may be newer than a recheck that has begun meanwhile.
+            into.Clear(); // The items may be newer than a recheck that started during the read.
         return outcome;
     }
 
@@ -136,7 +172,8 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         if (_growth is not null && Relay is { Drafts.IsEmpty: true })
             _growth = null;
 
-        // Clients of every release reconnect their media after a placed item.
+        // Report the user's move to another media server as a placed item, after which clients of every release
+        // reconnect their media.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with
             {
@@ -146,25 +183,32 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
             : Access.Shown(item);
     }
 
-    /// <summary>What the open messages have gained. Call it after the items that were read are sent, and send each at once.</summary>
+    /// <summary>
+    /// Returns the text that was added to streamed messages since the last call. Call it after sending the items that
+    /// were read, and send each result immediately.
+    /// </summary>
     public IEnumerable<Growth> TakeGrowth()
     {
         if (Relay?.Drafts is not { IsEmpty: false } drafts)
             yield break;
         if (_growth?.Since != Access.Since)
             _growth = (Access.Since, new GrowthCursor());
-        var shown = _growth.Value.Cursor;
-        shown.KeepOnly(drafts);
+        var growthCursor = _growth.Value.Cursor;
+        growthCursor.KeepOnly(drafts);
         if (RelayOfMember is null)
             yield break;
-        foreach (var (of, (draft, head)) in drafts)
+        foreach (var (messageSeq, (draft, head)) in drafts)
         {
-            if (Relay is not null && of >= Access.From && head <= After && shown.Advance(of, draft.Text) is { } growth)
+            var isMessageVisible = Relay is not null && messageSeq >= Access.From && head <= After;
+            if (isMessageVisible && growthCursor.Advance(messageSeq, draft.Text) is { } growth)
                 yield return growth;
         }
     }
 
-    /// <summary>In place of <see cref="Take"/>: adds an item to <see cref="Held"/> if it is about another member of an audience.</summary>
+    /// <summary>
+    /// Adds an item to <see cref="Held"/> if it is about another member of a webinar's audience. If this returns true,
+    /// do not call <see cref="Take"/> for the item.
+    /// </summary>
     public bool TryHold(RoomItem item, TimeSpan now)
     {
         if (!item.Event.IsOfAudience || item.Event.User == User)
@@ -174,7 +218,9 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         return true;
     }
 
-    /// <summary>Send it before any later item, and when it is due.</summary>
+    /// <summary>
+    /// Returns and clears the pending digest. Send the digest when it is due, and before any later item.
+    /// </summary>
     public AudienceDigest? TakeHeld()
     {
         var held = Held;
@@ -182,10 +228,12 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         return held;
     }
 
-    /// <summary>Whether an item ends the membership. It is the last one that the user gets.</summary>
+    /// <summary>
+    /// Returns true if the item ends the user's membership. Such an item is the last that the user receives.
+    /// </summary>
     public bool EndsWith(RoomItem item) => Access.EndsWith(item, User);
 
-    /// <summary>What the client is told when this event has ended the membership.</summary>
+    /// <summary>Returns the reason to report to the client when the given event has ended the membership.</summary>
     public Rejection ReasonOf(RoomEvent? last) =>
         last switch
         {
@@ -196,7 +244,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         };
 
     /// <inheritdoc />
-    public abstract void RoomChanged(RoomRelay relay);
+    public abstract void RoomChanged(RoomRelay fanout);
 
     /// <inheritdoc />
     public void DraftsChanged() => Wake();
@@ -204,13 +252,16 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// <inheritdoc />
     public virtual void Typing(string user)
     {
-        // Not every transport has a frame for it.
+        // Not every transport has a frame for typing notifications.
     }
 
-    /// <summary>There may be something to read.</summary>
+    /// <summary>Signals the reader that there may be something to read.</summary>
     protected abstract void Wake();
 
-    /// <summary>The subscription has ended without an item that says so. Tell the client <c>left</c>.</summary>
+    /// <summary>
+    /// Called when the subscription ends without an item that ends the membership. The transport must send <c>left</c>
+    /// to the client.
+    /// </summary>
     protected abstract void OnEnded(Rejection reason);
 
     private void End(Rejection reason)
@@ -219,11 +270,13 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         Close();
     }
 
-    /// <summary>For a cursor that is further behind than this node remembers.</summary>
-    private async Task<ReadOutcome> ReadJournalAsync(RoomRelay relay, long last, List<RoomItem> into, int max)
+    /// <summary>
+    /// Reads from the journal, for a cursor that is older than the events that this node has in memory.
+    /// </summary>
+    private async Task<ReadOutcome> ReadJournalAsync(RoomRelay fanout, long last, List<RoomItem> into, int max)
     {
-        var rows = await relay.ReadAsync(After, max).ConfigureAwait(false);
-        if (rows is null || relay.IsOutdated)
+        var rows = await fanout.ReadAsync(After, max).ConfigureAwait(false);
+        if (rows is null || fanout.IsOutdated)
             return ReadOutcome.Unavailable;
         var expiredUpTo = rows.Count == 0 ? last : Math.Min(last, rows[0].Seq - 1);
         if (expiredUpTo > After)
@@ -237,7 +290,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         try
         {
             // The item that ended the membership may be among the expired ones.
-            if (upTo > Access.Head && await WhyNotMemberAsync().ConfigureAwait(false) is { } reason)
+            if (upTo > Access.Head && await CheckMembershipAsync().ConfigureAwait(false) is { } reason)
             {
                 End(reason);
                 return ReadOutcome.Current;
@@ -253,9 +306,9 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
         return ReadOutcome.Skipped;
     }
 
-    private async Task<Rejection?> WhyNotMemberAsync()
+    private async Task<Rejection?> CheckMembershipAsync()
     {
-        var (standing, rejection) = await subscriber.MembershipAsync(key).ConfigureAwait(false);
-        return rejection ?? (standing.JoinedSeq == Access.Since ? null : Rejections.Of(RoomRefusal.NotInRoom, room));
+        var (membership, rejection) = await subscriber.MembershipAsync(key).ConfigureAwait(false);
+        return rejection ?? (membership.JoinedSeq == Access.Since ? null : Rejections.Of(RoomRefusal.NotInRoom, room));
     }
 }

@@ -7,19 +7,25 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the subscriptions of a node share.</summary>
+/// <summary>The services that all room subscriptions of a node share.</summary>
 internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomRelays Relays)
 {
     public CommandIds Ids { get; } = new();
 }
 
-/// <summary>One connection of any transport, as the owner of its subscriptions. Thread-safe.</summary>
+/// <summary>Owns the room subscriptions of one connection, on any transport. Thread-safe.</summary>
+/// <remarks>
+/// A <i>recheck</i> asks the application's policy again whether the user may read each subscribed room.
+/// </remarks>
 internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 {
-    /// <summary>A policy may use a database, and a call that waits for its pool would run out of time.</summary>
-    private static readonly ParallelOptions s_rechecksAtOnce = new() { MaxDegreeOfParallelism = 16 };
+    /// <summary>
+    /// Limits concurrent policy calls. A policy may use a database, and calls that wait for its connection pool would
+    /// time out.
+    /// </summary>
+    private static readonly ParallelOptions s_recheckParallelism = new() { MaxDegreeOfParallelism = 16 };
 
-    private readonly List<RoomSubscription> _open = [];
+    private readonly List<RoomSubscription> _subscriptions = [];
     private volatile Caller _caller = caller;
     private volatile int _rechecks;
 
@@ -30,48 +36,57 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <inheritdoc cref="IRoomSubscriber.OnlyWatches" />
     public bool OnlyWatches { get; init; }
 
-    /// <summary>How many rechecks have begun. Read it before a request whose answer opens a subscription.</summary>
+    /// <summary>
+    /// The number of rechecks that have started. Read it before sending a request whose reply opens a subscription.
+    /// </summary>
     public int Rechecks => _rechecks;
 
     public RoomRelays Relays => services.Relays;
 
-    /// <summary>Checks that the user may read a room. The stream begins where the client asks, as far as that is allowed.</summary>
-    /// <exception cref="HostException">The room, the database or the policy did not answer.</exception>
+    /// <summary>
+    /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
+    /// one.
+    /// </summary>
+    /// <exception cref="HostException">The room, the database or the policy did not reply.</exception>
     public async Task<Result<StreamStart>> FindStartAsync(string room, StreamPosition from)
     {
         var rechecks = Rechecks;
-        var (standing, rejection) = await MembershipAsync(room).ConfigureAwait(false);
+        var (membership, rejection) = await MembershipAsync(room).ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
-        var access = RoomAccess.Of(standing);
+        var access = RoomAccess.Of(membership);
         if (!access.IsMember)
             return Rejections.Of(RoomRefusal.NotInRoom, room);
 
-        var claimed = from.After switch
+        var requested = from.After switch
         {
-            StreamPosition.Now => standing.Head,
-            StreamPosition.OwnJoin => standing.JoinedSeq,
+            StreamPosition.Now => membership.Head,
+            StreamPosition.OwnJoin => membership.JoinedSeq,
             _ => from.After,
         };
-        var shared = await Relays.SharedAsync(room, claimed, from.At, standing.Bounds).ConfigureAwait(false);
-        var readable = access.Clamp(shared);
-        var after = from.Newest < 0 ? readable : Math.Max(readable, standing.Head - from.Newest);
+        var lastCommon = await Relays.SharedAsync(room, requested, from.At, membership.Bounds).ConfigureAwait(false);
+        var readable = access.Clamp(lastCommon);
+        var after = from.Newest < 0 ? readable : Math.Max(readable, membership.Head - from.Newest);
         return Result.Of(
             new StreamStart(access, after, rechecks)
             {
-                At = after == from.After ? from.At : standing.TimeOf(after),
-                Rewind = shared < claimed ? new StreamPosition(shared, standing.TimeOf(shared)) : null,
+                At = after == from.After ? from.At : membership.TimeOf(after),
+                Rewind = lastCommon < requested ? new StreamPosition(lastCommon, membership.TimeOf(lastCommon)) : null,
                 Skips = after > readable,
             }
         );
     }
 
-    /// <summary>What a room says of the user, if the policy lets them read it.</summary>
-    /// <exception cref="HostException">The room or the policy did not answer.</exception>
+    /// <summary>
+    /// Returns the user's membership status in a room, or a rejection if the policy does not let them read it.
+    /// </summary>
+    /// <exception cref="HostException">The room or the policy did not reply.</exception>
     public ValueTask<Result<MembershipStatus>> MembershipAsync(string room) =>
         services.Dispatcher.DispatchAsync(Caller, new MembershipRequest(room));
 
-    /// <summary>Asks the policy again about each subscription. Returns in how many rooms one has ended.</summary>
+    /// <summary>
+    /// Asks the policy again about each subscription. Returns the number of rooms in which a subscription has ended.
+    /// </summary>
     public async Task<int> RecheckAsync()
     {
         var open = BeginRecheck();
@@ -79,7 +94,7 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             subscription.Suspend();
         var ended = new ConcurrentBag<string>();
         await Parallel
-            .ForEachAsync(open, s_rechecksAtOnce, async (subscription, _) =>
+            .ForEachAsync(open, s_recheckParallelism, async (subscription, _) =>
             {
                 if (!await subscription.RecheckAsync().ConfigureAwait(false))
                     ended.Add(subscription.Key);
@@ -88,17 +103,20 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         return ended.Distinct().Count();
     }
 
-    /// <summary>Takes a renewed sign-in, and ends the subscriptions that the policy rejects with it.</summary>
-    /// <remarks>The former sign-in still holds, so no subscription waits for the policy, or ends because that fails.</remarks>
-    /// <exception cref="HostException">The policy has failed, and the former sign-in stays.</exception>
+    /// <summary>Switches to renewed credentials, and ends the subscriptions that the policy rejects for them.</summary>
+    /// <remarks>
+    /// The previous credentials are still valid, so subscriptions are neither suspended during the check nor ended if
+    /// the policy fails.
+    /// </remarks>
+    /// <exception cref="HostException">The policy has failed. The previous credentials stay in use.</exception>
     public async Task RenewAsync(Caller renewed)
     {
-        var former = _caller;
+        var previous = _caller;
         _caller = renewed;
         try
         {
             await Parallel
-                .ForEachAsync(BeginRecheck(), s_rechecksAtOnce, async (subscription, _) =>
+                .ForEachAsync(BeginRecheck(), s_recheckParallelism, async (subscription, _) =>
                 {
                     var rejection = await services
                         .Dispatcher.AuthorizeAsync(renewed, RoomEffects.Read, subscription.Key)
@@ -110,39 +128,49 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         }
         catch (HostException)
         {
-            _caller = former;
+            _caller = previous;
             throw;
         }
     }
 
-    /// <summary>Ends the connection, and takes the user out of its conferences, whose media would go on without it.</summary>
+    /// <summary>
+    /// Ends the connection, and removes the user from its conferences, whose media would otherwise continue.
+    /// </summary>
     public void SignOut(Action disconnect)
     {
         List<string> conferences;
-        lock (_open)
-            conferences = [.. _open.Select(subscription => subscription.Key).Where(ConferenceKey.Is).Distinct()];
+        lock (_subscriptions)
+            conferences =
+            [
+                .. _subscriptions.Select(subscription => subscription.Key).Where(ConferenceKey.Is).Distinct(),
+            ];
         disconnect();
         if (!OnlyWatches)
             conferences.ForEach(conference => _ = LeaveAsync(conference));
     }
 
-    /// <summary>False if a recheck has begun since the policy was asked, and so has missed this subscription.</summary>
+    /// <summary>
+    /// Registers a subscription. Returns false if a recheck has started since the policy was asked, and so has missed
+    /// the subscription.
+    /// </summary>
     internal bool Add(RoomSubscription subscription, int rechecks)
     {
-        lock (_open)
+        lock (_subscriptions)
         {
-            _open.Add(subscription);
+            _subscriptions.Add(subscription);
             return rechecks == _rechecks;
         }
     }
 
     internal void Remove(RoomSubscription subscription)
     {
-        lock (_open)
-            _open.Remove(subscription);
+        lock (_subscriptions)
+            _subscriptions.Remove(subscription);
     }
 
-    /// <summary>Null if the policy allows it. A policy that fails does not.</summary>
+    /// <summary>
+    /// Asks the policy. Returns null if it allows the effects, and a rejection if it denies them or fails.
+    /// </summary>
     internal async Task<Rejection?> WhyNotAsync(RoomEffects effects, string room)
     {
         try
@@ -169,15 +197,18 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
         }
     }
 
-    /// <summary>Returns the subscriptions to ask about. Those that are opening ask again by themselves.</summary>
+    /// <summary>
+    /// Starts a recheck, and returns the subscriptions to check. Subscriptions that are still opening recheck
+    /// themselves.
+    /// </summary>
     private RoomSubscription[] BeginRecheck()
     {
         if (services.Dispatcher.Authorizer is null)
             return [];
-        lock (_open)
+        lock (_subscriptions)
         {
             _rechecks++;
-            return [.. _open];
+            return [.. _subscriptions];
         }
     }
 }

@@ -16,12 +16,12 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>All client connections of this node.</summary>
-/// <remarks>Thread-safe. When the node stops, every client is sent elsewhere.</remarks>
+/// <summary>Tracks all client connections of this node, and holds the services that they share.</summary>
+/// <remarks>Thread-safe. When the node stops, every client is told to reconnect to another node.</remarks>
 internal sealed class ClusterGateway : IChatFront, IDisposable
 {
-    private static readonly TimeSpan GoAwayLimit = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_tickInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ConcurrentDictionary<GatewaySession, byte> _sessions = new();
     private readonly SessionsByUser _byUser = new();
@@ -30,11 +30,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     private readonly IGatewayNode _node;
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
-    private readonly RoomRelays _rooms;
-    private readonly Timer _clock;
+    private readonly RoomRelays _fanouts;
+    private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
-    private int _hasWarnedOfHosts;
+    private int _hasWarnedOfNoFailover;
 
     public ClusterGateway(
         IChatHost host,
@@ -51,13 +51,18 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         meters?.Show("client.connections", "connection", "Clients of this node.", () => _connections);
         meters?.Show("client.limit", "connection", "How many clients this node takes.", () => node.ConnectionsMax);
         meters?.Connections = () => _connections;
-        host.RoomsChanged += TellOfRooms;
-        host.MarkedRead += TellOfRead;
-        (_host, _node, _log, _time) = (host, node, log, time ?? TimeProvider.System);
+        host.RoomsChanged += NotifyRoomListChanged;
+        host.MarkedRead += NotifyReadPosition;
+        _host = host;
+        _node = node;
+        _log = log;
+        _time = time ?? TimeProvider.System;
         if (files is not null)
             Files = new FileDesk(host, files, () => node.Secrets, _time);
-        _rooms = new RoomRelays(host, log.RoomsUnreadable);
-        host.WentBack += ReadAgain; // After the relays' own handler, so that clients which come back find none of the old ones.
+        _fanouts = new RoomRelays(host, log.RoomsUnreadable);
+
+        // Subscribe after the fanouts do, so that reconnecting clients do not find an outdated fanout.
+        host.WentBack += ReconnectAllClients;
         Tokens = new SessionToken(() => node.Secrets);
         Options = options.Value;
         AccessTokens = new AccessTokens(services, Options);
@@ -81,9 +86,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
-        Subscriptions = new SubscriptionServices(Dispatcher, _rooms);
+        Subscriptions = new SubscriptionServices(Dispatcher, _fanouts);
         Kinds = new OpenKinds(services, log);
-        _clock = new Timer(_ => Tick(), null, Beat.Until(TickEvery), TickEvery);
+        _tickTimer = new Timer(_ => Tick(), null, Beat.Until(s_tickInterval), s_tickInterval);
     }
 
     public SessionToken Tokens { get; }
@@ -100,7 +105,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public IChatHost Host => _host;
 
-    public RoomRelays Relays => _rooms;
+    public RoomRelays Relays => _fanouts;
 
     public SubscriptionServices Subscriptions { get; }
 
@@ -110,15 +115,18 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public bool TakesClients => !_isStopped && !_node.IsBackEnd && _node.Readiness.IsReady;
 
+    /// <summary>The error message for clients while this node does not accept them.</summary>
     public string NotServing => $"Node {NodeName} cannot serve now; try the next host.";
 
+    /// <summary>The error message for clients while this node is at its connection limit.</summary>
     public string Full =>
-        $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); try the next host.";
+        $"Node {NodeName} has {ConnectionsMax} connections, as many as it takes (Cluster:Limits:Connections); "
+        + "try the next host.";
 
-    /// <summary>For all clients of this node, so that they share its rate limits.</summary>
+    /// <summary>The dispatcher for all clients of this node, which therefore share its rate limits.</summary>
     public CommandDispatcher Dispatcher { get; }
 
-    /// <summary>Null where there is no store for them.</summary>
+    /// <summary>Serves uploads and downloads; null if the node has no file store.</summary>
     public FileDesk? Files { get; }
 
     public string NodeName => _node.Name;
@@ -127,15 +135,22 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
 
     public int ConnectionsMax => _node.ConnectionsMax;
 
-    /// <summary>How long the clients of this node should take to come back, should it be gone: two of them a millisecond are borne.</summary>
+    /// <summary>
+    /// The period over which this node's clients should spread their reconnects if it fails. The other nodes can handle
+    /// two reconnects per millisecond.
+    /// </summary>
     public int SpreadMs => Sessions / 2;
 
-    /// <summary>Elapsed time: only differences mean anything.</summary>
+    /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
     public TimeSpan Now => _time.GetElapsedTime(0);
 
     public DateTimeOffset UtcNow => _time.GetUtcNow();
 
-    /// <summary>Whether a page of this origin may connect. Programs send no origin; browsers always do, and any page may try with the user's cookies.</summary>
+    /// <summary>Returns true if a page of the given origin may connect.</summary>
+    /// <remarks>
+    /// Browsers always send an origin, and any page can try to connect with the user's cookies. Other programs send
+    /// none, and are allowed.
+    /// </remarks>
     /// <param name="origin">The request's Origin header, empty for none.</param>
     /// <param name="host">The request's Host header.</param>
     public bool MayConnectFrom(string origin, string host)
@@ -145,11 +160,13 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         if (!Uri.TryCreate(origin, UriKind.Absolute, out var page))
             return false;
         return page.Authority.Equals(host, StringComparison.OrdinalIgnoreCase)
-            || _node.Origins.Any(known => IsSame(page, known))
-            || _node.PageUrls.Any(known => IsSame(page, known));
+            || _node.Origins.Any(known => HasSameHostAndPort(page, known))
+            || _node.PageUrls.Any(known => HasSameHostAndPort(page, known));
     }
 
-    /// <summary>Takes a place for a connection, to be given back with <see cref="Leave"/>; false when there is none.</summary>
+    /// <summary>
+    /// Takes a connection slot, which must be released with <see cref="Leave"/>. Returns false if none is free.
+    /// </summary>
     public bool TryEnter()
     {
         if (Interlocked.Increment(ref _connections) <= ConnectionsMax)
@@ -188,12 +205,20 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         };
         _sessions[session] = 0;
         _byUser.Add(session);
+
+        // StopAsync may have run before this session was added.
         if (_isStopped)
-            await SendAwayAsync(session, "The node stops.").ConfigureAwait(false); // It did not see this one.
+            await RedirectAsync(session, "The node stops.").ConfigureAwait(false);
         await session.RunAsync().ConfigureAwait(false);
     }
 
-    /// <summary>A client has said hello. An older connection of the same one ends: its socket is dead, or a second client got hold of the token, and becomes one of its own.</summary>
+    /// <summary>
+    /// Registers a session under its client id after the hello, and closes any older connection with that id.
+    /// </summary>
+    /// <remarks>
+    /// Either the older socket is dead, or two clients share a token. In that case the older one reconnects with a new
+    /// id.
+    /// </remarks>
     public void Greeted(ClientId client, GatewaySession session)
     {
         GatewaySession? older = null;
@@ -205,7 +230,7 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         if (older is not null)
             _ = older.GoAwayAsync(
                 ServerFrames.Bye("BadToken", "Another connection uses this session's token; connect again without it."),
-                GoAwayLimit
+                s_closeTimeout
             );
     }
 
@@ -216,7 +241,9 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         _clients.TryRemove(KeyValuePair.Create(client, session));
     }
 
-    /// <summary>Where a client may connect, in fail-over order; those of equal rank by age.</summary>
+    /// <summary>
+    /// Returns the nodes that a client may connect to, in failover order. Nodes of equal rank are ordered by age.
+    /// </summary>
     public ImmutableArray<ChatNode> Hosts(GatewaySession session, bool withSelf) =>
         [
             .. _host
@@ -249,11 +276,11 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
     public async Task<int> RecheckAsync(string user)
     {
         var subscribers = _byUser.Of(user).Select(session => session.Subscriber).Concat(Streams.SubscribersOf(user));
-        var ofRooms = subscribers.Select(subscriber => subscriber.RecheckAsync());
-        var ofEntities = _byUser
+        var roomRechecks = subscribers.Select(subscriber => subscriber.RecheckAsync());
+        var entityRechecks = _byUser
             .Of(user)
             .Select(session => session.EntityStreams?.RecheckAsync() ?? Task.FromResult(0));
-        return (await Task.WhenAll(ofRooms.Concat(ofEntities)).ConfigureAwait(false)).Sum();
+        return (await Task.WhenAll(roomRechecks.Concat(entityRechecks)).ConfigureAwait(false)).Sum();
     }
 
     public void ProfilesChanged(IReadOnlySet<string> users)
@@ -268,112 +295,126 @@ internal sealed class ClusterGateway : IChatFront, IDisposable
         Streams.End(_ => true);
         if (Files is not null)
             await Files.Transfers.StopAsync().ConfigureAwait(false);
-        await Task.WhenAll(_sessions.Keys.Select(s => SendAwayAsync(s, reason))).ConfigureAwait(false);
-        _rooms.Dispose();
+        await Task.WhenAll(_sessions.Keys.Select(s => RedirectAsync(s, reason))).ConfigureAwait(false);
+        _fanouts.Dispose();
     }
 
     public void Dispose()
     {
-        _host.RoomsChanged -= TellOfRooms;
-        _host.MarkedRead -= TellOfRead;
-        _host.WentBack -= ReadAgain;
-        _clock.Dispose();
+        _host.RoomsChanged -= NotifyRoomListChanged;
+        _host.MarkedRead -= NotifyReadPosition;
+        _host.WentBack -= ReconnectAllClients;
+        _tickTimer.Dispose();
         Files?.Dispose();
-        _rooms.Dispose();
+        _fanouts.Dispose();
     }
 
-    /// <summary>Same host and port; localhost has several names.</summary>
-    private static bool IsSame(Uri page, string url) =>
+    /// <summary>
+    /// Returns true if both URLs have the same host and port. All loopback names count as the same host.
+    /// </summary>
+    private static bool HasSameHostAndPort(Uri page, string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var known)
         && page.Port == known.Port
         && (page.Host == known.Host || (page.IsLoopback && known.IsLoopback));
 
-    /// <summary>An address that nobody has configured may be one behind a proxy, so only clients that came by it learn of the others.</summary>
+    /// <summary>
+    /// Returns true if this node has no configured client URL and the client connected directly to its listen URL.
+    /// </summary>
+    /// <remarks>
+    /// A listen URL may be hidden behind a proxy, so only such clients are told the listen URLs of the other nodes.
+    /// </remarks>
     private bool CameByListenUrl(Handshake handshake)
     {
-        var (request, nodes) = (handshake.Context.Request, _host.Nodes);
+        var request = handshake.Context.Request;
+        var nodes = _host.Nodes;
         if (nodes.FirstOrDefault(node => node.Name == NodeName) is not { Url: "" } self || !handshake.IsDirect)
             return false;
         if (
             Uri.TryCreate($"{request.Scheme}://{request.Host}", UriKind.Absolute, out var used)
-            && IsSame(used, self.ListenUrl)
+            && HasSameHostAndPort(used, self.ListenUrl)
         )
             return true;
         if (
             nodes.Length > 1
             && nodes.All(node => node.Url.Length == 0)
-            && Interlocked.Exchange(ref _hasWarnedOfHosts, 1) == 0
+            && Interlocked.Exchange(ref _hasWarnedOfNoFailover, 1) == 0
         )
             _log.NoFailOver();
         return false;
     }
 
-    private Task SendAwayAsync(GatewaySession session, string reason) =>
-        session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), GoAwayLimit);
+    private Task RedirectAsync(GatewaySession session, string reason) =>
+        session.GoAwayAsync(ServerFrames.GoAway(reason, Hosts(session, withSelf: false)), s_closeTimeout);
 
     private void Tick()
     {
         var now = Now;
-        var unfit =
+        var unavailableReason =
             _node.IsStranded ? "This node cannot reach the database or other nodes."
             : _node.IsBackEnd ? "This node is a back end now."
             : null;
         var utcNow = UtcNow;
-        var spreadMs = SpreadMs; // Once: counting the sessions takes all locks of their dictionary.
-        Streams.End(open => unfit is not null || open.ExpiresAt <= utcNow);
+
+        // Read it only once, because counting the sessions takes all locks of the dictionary.
+        var spreadMs = SpreadMs;
+        Streams.End(open => unavailableReason is not null || open.ExpiresAt <= utcNow);
         foreach (var (session, _) in _sessions)
         {
-            if (unfit is not null)
-                _ = SendAwayAsync(session, unfit);
+            if (unavailableReason is not null)
+                _ = RedirectAsync(session, unavailableReason);
             try
             {
                 session.Tick(now, spreadMs);
             }
             catch (Exception cause)
             {
+                // An unhandled exception on a timer thread would end the process, and all sessions with it.
                 _log.SessionFailed(cause, session.User);
-            } // On a timer's thread it would end the process, and with it everybody's session.
+            }
         }
     }
 
-    /// <summary>Each client says in its next hello what it has seen, and is told how much of that still stands.</summary>
-    private void ReadAgain()
+    /// <summary>
+    /// Makes all clients reconnect after the database has reverted to an earlier state. Each client sends its positions
+    /// in its next hello, and learns which of its items are still valid.
+    /// </summary>
+    private void ReconnectAllClients()
     {
         Streams.End(_ => true);
         foreach (var (session, _) in _sessions)
             _ = session.GoAwayAsync(
                 ServerFrames.GoAway("The database went back.", Hosts(session, withSelf: true)),
-                GoAwayLimit,
+                s_closeTimeout,
                 atOnce: true
             );
     }
 
-    private void TellOfRooms(string user)
+    private void NotifyRoomListChanged(string user)
     {
         foreach (var session in _byUser.Of(user))
             session.RoomList.Changed();
     }
 
-    private void TellOfRead(ReadMark mark)
+    private void NotifyReadPosition(ReadMark position)
     {
-        foreach (var session in _byUser.Of(mark.User))
-            session.RoomList.Read(mark);
+        foreach (var session in _byUser.Of(position.User))
+            session.RoomList.Read(position);
     }
 
-    /// <summary>Refuses a connection in a way that a browser can read.</summary>
+    /// <summary>Rejects a connection with a <c>bye</c> frame, which a browser can read, and closes it.</summary>
     public static async Task SayByeAsync(WebSocket socket, string code, string message)
     {
-        using var limit = new CancellationTokenSource(GoAwayLimit);
+        using var timeout = new CancellationTokenSource(s_closeTimeout);
         try
         {
             await socket
-                .SendAsync(ServerFrames.Bye(code, message), WebSocketMessageType.Text, true, limit.Token)
+                .SendAsync(ServerFrames.Bye(code, message), WebSocketMessageType.Text, true, timeout.Token)
                 .ConfigureAwait(false);
-            await socket.CloseAsync(WebSocketCloseStatus.NormalClosure, code, limit.Token).ConfigureAwait(false);
+            await socket.CloseAsync(WebSocketCloseStatus.NormalClosure, code, timeout.Token).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is WebSocketException or OperationCanceledException or IOException)
         {
-            socket.Abort(); // It is gone already.
+            socket.Abort(); // The connection is already broken.
         }
     }
 }

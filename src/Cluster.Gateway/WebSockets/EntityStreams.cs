@@ -3,8 +3,14 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The entities that a connection follows, each under the id of its <c>follow</c>. Thread-safe.</summary>
-/// <remarks>A stream holds only a cursor. It reads on when the connection has room, so a slow client fills no buffer.</remarks>
+/// <summary>
+/// The entity subscriptions of one connection, each under the id of the <c>follow</c> command that opened it.
+/// Thread-safe.
+/// </summary>
+/// <remarks>
+/// A stream holds only a cursor. It reads more only while the send queue has capacity, so a slow client fills no
+/// buffer.
+/// </remarks>
 internal sealed class EntityStreams(GatewaySession session)
 {
     private static readonly Rejection s_tooMany = new(
@@ -21,17 +27,22 @@ internal sealed class EntityStreams(GatewaySession session)
         "The stream was unfollowed before it began."
     );
 
-    /// <summary>A policy may use a database, and a call that waits for its pool would run out of time.</summary>
-    private static readonly ParallelOptions s_rechecksAtOnce = new() { MaxDegreeOfParallelism = 16 };
+    /// <summary>
+    /// Limits concurrent policy calls. A policy may use a database, and calls that wait for its connection pool would
+    /// time out.
+    /// </summary>
+    private static readonly ParallelOptions s_recheckParallelism = new() { MaxDegreeOfParallelism = 16 };
 
     private readonly Lock _lock = session.Lock;
-    private readonly Dictionary<long, Followed> _streams = [];
+    private readonly Dictionary<long, EntitySubscription> _streams = [];
 
-    /// <summary>Answers and begins the stream, or returns the rejection.</summary>
+    /// <summary>
+    /// Sends the reply, starts the stream and returns null, or returns a rejection for the caller to send.
+    /// </summary>
     public async Task<Rejection?> FollowAsync(long id, OpenKind kind, EntityFields fields)
     {
-        // It is listed before the policy is asked, so that no recheck misses it.
-        var stream = new Followed(id, kind, fields.Id);
+        // The stream is registered before the policy is asked, so that no recheck misses it.
+        var stream = new EntitySubscription(id, kind, fields.Id);
         lock (_lock)
         {
             if (_streams.Count >= GatewayLimits.EntitiesPerSession)
@@ -68,7 +79,7 @@ internal sealed class EntityStreams(GatewaySession session)
         lock (_lock)
         {
             if (_streams.TryGetValue(id, out var stream))
-                End(stream, s_unfollowed, tellsClient: false);
+                End(stream, s_unfollowed, notifyClient: false);
         }
     }
 
@@ -81,11 +92,14 @@ internal sealed class EntityStreams(GatewaySession session)
         }
     }
 
-    /// <summary>Asks the policy again about each stream, which sends nothing meanwhile. Returns how many have ended.</summary>
+    /// <summary>
+    /// Asks the policy again about each stream, and pauses the streams meanwhile. Returns the number of streams that
+    /// were ended.
+    /// </summary>
     public async Task<int> RecheckAsync()
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        List<Followed> streams;
+        List<EntitySubscription> streams;
         lock (_lock)
         {
             streams = [.. _streams.Values];
@@ -95,7 +109,7 @@ internal sealed class EntityStreams(GatewaySession session)
 
         var ended = 0;
         await Parallel
-            .ForEachAsync(streams, s_rechecksAtOnce, async (stream, _) =>
+            .ForEachAsync(streams, s_recheckParallelism, async (stream, _) =>
             {
                 var denied = await stream.Kind.WhyNotWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
                 if (denied is not null && End(stream, denied))
@@ -106,20 +120,26 @@ internal sealed class EntityStreams(GatewaySession session)
         return ended;
     }
 
-    /// <summary>The client's cursor, unless the database has lost the event there.</summary>
-    private static async Task<(long After, long At)> FindStartAsync(Followed stream, long claimed, long claimedAt)
+    /// <summary>
+    /// Returns the start position: the client's cursor, or an earlier one if the database has lost the event at that
+    /// cursor.
+    /// </summary>
+    private static async Task<(long After, long At)> FindStartAsync(
+        EntitySubscription stream,
+        long requested,
+        long requestedAt
+    )
     {
         var bounds = await stream.Kind.Relays.BoundsAsync(stream.Key).ConfigureAwait(false);
-        var after = await stream.Kind.Relays.SharedAsync(stream.Key, claimed, claimedAt, bounds).ConfigureAwait(false);
-        return (
-            after,
-            after == claimed && claimedAt > 0 ? claimedAt
-            : after == bounds.Head ? bounds.HeadAt
-            : 0
-        );
+        var after = await stream
+            .Kind.Relays.SharedAsync(stream.Key, requested, requestedAt, bounds)
+            .ConfigureAwait(false);
+        if (after == requested && requestedAt > 0)
+            return (after, requestedAt);
+        return (after, after == bounds.Head ? bounds.HeadAt : 0);
     }
 
-    private async Task RunAsync(Followed stream, long after)
+    private async Task RunAsync(EntitySubscription stream, long after)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(session.Closed, stream.Ended.Token);
         using var reader = new RelayReader<JsonItem>(stream.Kind.Relays, stream.Key, after);
@@ -144,8 +164,10 @@ internal sealed class EntityStreams(GatewaySession session)
         }
     }
 
-    /// <summary>False if the stream or its connection has ended.</summary>
-    private async Task<bool> TrySendAsync(Followed stream, JsonItem item)
+    /// <summary>
+    /// Sends an event once no recheck is running. Returns false if the stream or its connection has ended.
+    /// </summary>
+    private async Task<bool> TrySendAsync(EntitySubscription stream, JsonItem item)
     {
         await session.Writer.UntilRoomyAsync().ConfigureAwait(false);
         var frame = EntityFrames.Event(stream.Id, stream.Kind.Upgraded(item));
@@ -168,8 +190,11 @@ internal sealed class EntityStreams(GatewaySession session)
         }
     }
 
-    /// <summary>False if it had ended. A stream that is still opening gets the reason as its answer.</summary>
-    private bool End(Followed stream, Rejection reason, bool tellsClient = true)
+    /// <summary>
+    /// Ends a stream, and returns false if it had already ended. For a stream that is still opening, the reason becomes
+    /// the reply to <c>follow</c>.
+    /// </summary>
+    private bool End(EntitySubscription stream, Rejection reason, bool notifyClient = true)
     {
         lock (_lock)
         {
@@ -177,16 +202,17 @@ internal sealed class EntityStreams(GatewaySession session)
                 return false;
             stream.EndedBy = reason;
             _streams.Remove(stream.Id);
-            if (stream.IsOpen && tellsClient)
+            if (stream.IsOpen && notifyClient)
                 session.Writer.Send(EntityFrames.Unfollowed(stream.Id, reason));
         }
 
-        _ = stream.Ended.CancelAsync(); // Its callbacks must not run under the session's lock, which the caller may hold.
+        // Cancel asynchronously: callbacks must not run under the session's lock, which the caller may hold.
+        _ = stream.Ended.CancelAsync();
         return true;
     }
 
-    /// <summary>One stream. It is changed under the session's lock.</summary>
-    private sealed class Followed(long id, OpenKind kind, string entity)
+    /// <summary>The state of one entity subscription. It is changed under the session's lock.</summary>
+    private sealed class EntitySubscription(long id, OpenKind kind, string entity)
     {
         public long Id => id;
 
@@ -198,7 +224,7 @@ internal sealed class EntityStreams(GatewaySession session)
 
         public CancellationTokenSource Ended { get; } = new();
 
-        /// <summary>Its <c>ok</c> is sent.</summary>
+        /// <summary>True once the <c>ok</c> reply to <c>follow</c> has been sent.</summary>
         public bool IsOpen { get; set; }
 
         public Rejection? EndedBy { get; set; }

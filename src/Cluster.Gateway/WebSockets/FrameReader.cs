@@ -3,21 +3,24 @@ using System.Net.WebSockets;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads whole text frames into buffers of the pool.</summary>
+/// <summary>Reads complete WebSocket messages into pooled buffers.</summary>
 internal static class FrameReader
 {
-    private const int UsualBytes = 4 * 1024;
+    private const int InitialBufferBytes = 4 * 1024;
 
-    /// <summary>The next frame; null when the client closes, <see cref="ReceivedFrame.TooLong"/> when it has more than <paramref name="max"/> bytes: the rest of it is unread then.</summary>
+    /// <summary>
+    /// Returns the next frame, or null when the client closes. For a frame of more than <paramref name="max"/> bytes it
+    /// returns <see cref="ReceivedFrame.TooLong"/>, and leaves the rest unread.
+    /// </summary>
     public static async ValueTask<ReceivedFrame?> ReadAsync(WebSocket socket, int max, CancellationToken cancel)
     {
-        // Without a buffer until something comes: most clients are silent most of the time.
+        // Wait without a buffer until data arrives, because most clients are idle most of the time.
         var first = await socket.ReceiveAsync(Memory<byte>.Empty, cancel).ConfigureAwait(false);
         if (first.MessageType == WebSocketMessageType.Close)
             return null;
         if (first.EndOfMessage)
-            return new ReceivedFrame([], 0); // It was empty.
-        var buffer = ArrayPool<byte>.Shared.Rent(UsualBytes);
+            return new ReceivedFrame([], 0); // The frame is empty.
+        var buffer = ArrayPool<byte>.Shared.Rent(InitialBufferBytes);
         var length = 0;
         try
         {
@@ -52,19 +55,22 @@ internal static class FrameReader
         }
     }
 
-    /// <summary>Takes what the client still sends until it closes as well: a socket that is closed with data unread is reset, and the last frame with it.</summary>
-    public static async Task DiscardAsync(WebSocket socket, TimeSpan within)
+    /// <summary>
+    /// Reads and discards the client's data until the client closes too. Closing a socket with unread data resets the
+    /// connection, which can lose the server's last frame.
+    /// </summary>
+    public static async Task DiscardAsync(WebSocket socket, TimeSpan timeout)
     {
         var buffer = ArrayPool<byte>.Shared.Rent(16 * 1024);
         try
         {
-            using var limit = new CancellationTokenSource(within);
+            using var timeoutSource = new CancellationTokenSource(timeout);
             while (
-                (await socket.ReceiveAsync(buffer.AsMemory(), limit.Token).ConfigureAwait(false)).MessageType
+                (await socket.ReceiveAsync(buffer.AsMemory(), timeoutSource.Token).ConfigureAwait(false)).MessageType
                 != WebSocketMessageType.Close
             )
             {
-                // Nothing of it counts any more.
+                // Discard the data.
             }
         }
         finally

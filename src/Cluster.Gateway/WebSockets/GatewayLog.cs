@@ -20,7 +20,8 @@ internal static partial class GatewayLog
     [LoggerMessage(
         3005,
         LogLevel.Warning,
-        "Clients are not told of the other nodes, so they cannot fail over. Set Cluster:Node:Clients on every node to the URL at which they reach it."
+        "Clients are not told of the other nodes, so they cannot fail over. "
+            + "Set Cluster:Node:Clients on every node to the URL at which they reach it."
     )]
     public static partial void NoFailOver(this ILogger log);
 

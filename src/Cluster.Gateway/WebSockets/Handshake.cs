@@ -2,22 +2,22 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>What the request that opened a WebSocket has said.</summary>
+/// <summary>The HTTP request that opened a WebSocket, with its credentials.</summary>
 /// <param name="Context">The request, which lasts as long as the connection.</param>
-/// <param name="Credentials">Whose it is.</param>
+/// <param name="Credentials">The credentials that the request was authenticated with.</param>
 internal readonly record struct Handshake(HttpContext Context, Credentials Credentials)
 {
-    /// <summary>Addresses of files are relative to the gateway's.</summary>
+    /// <summary>The prefix of file URLs, relative to the gateway's URL.</summary>
     public string FilesAt =>
         Context.Request.Path.Value!.Split('/')[^1] is { Length: > 0 } last
             ? $"{Uri.EscapeDataString(last)}/files/"
             : "files/";
 
-    /// <summary>As far as a request tells, no proxy is between the client and this node.</summary>
+    /// <summary>True if the request shows no sign of a proxy between the client and this node.</summary>
     public bool IsDirect =>
-        Context.Request.Host.Port == Context.Connection.LocalPort && !Context.Request.Headers.Keys.Any(IsOfAProxy);
+        Context.Request.Host.Port == Context.Connection.LocalPort && !Context.Request.Headers.Keys.Any(IsProxyHeader);
 
-    private static bool IsOfAProxy(string header) =>
+    private static bool IsProxyHeader(string header) =>
         header.Contains("Forwarded", StringComparison.OrdinalIgnoreCase)
         || header.StartsWith("X-Original-", StringComparison.OrdinalIgnoreCase);
 }

@@ -5,27 +5,31 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A connection's <c>history</c>: a page that fits a frame, and that comes from memory if the room does not answer.</summary>
+/// <summary>
+/// Runs one <c>history</c> query of a WebSocket. The page is limited to the size of a frame, and comes from this node's
+/// memory if the room does not reply.
+/// </summary>
 internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command command, string key)
 {
     private const int ItemsPerRead = 100;
 
-    /// <summary>How long the room may take before the page comes from memory, marked as stale.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
+    /// <summary>How long to wait for the room before the page is read from memory and flagged as stale.</summary>
+    private static readonly TimeSpan s_roomTimeout = TimeSpan.FromSeconds(2);
 
     public async Task AnswerAsync()
     {
-        // While the database is unavailable here, the room's node may still reach it. It is asked for what this node does not remember.
+        // If this node cannot reach the database, try memory first. For anything else the room is still asked, because
+        // its node may reach the database.
         if (
             session.Gateway.Host.State is HostState.StoreUnavailable
-            && await TryAnswerWithoutRoomAsync().ConfigureAwait(false)
+            && await TryReplyWithoutRoomAsync().ConfigureAwait(false)
         )
             return;
         Result<RoomAccess> access;
         try
         {
             access = await session
-                .DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, Patience = s_patience })
+                .DispatchAsync(new AccessRequest(key) { AlsoAfterTheEnd = true, Patience = s_roomTimeout })
                 .ConfigureAwait(false);
         }
         catch (Exception cause)
@@ -34,13 +38,13 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
                         or HostException { Kind: HostFailure.StoreUnavailable or HostFailure.Timeout }
             )
         {
-            if (await TryAnswerFromMemoryAsync().ConfigureAwait(false))
+            if (await TryReplyFromMemoryAsync().ConfigureAwait(false))
                 return;
             var room = RoomKey.Describe(command.Room!, asBeginning: true);
             throw cause as HostException
                 ?? new HostException(
                     HostFailure.Timeout,
-                    $"{room} has not answered within {s_patience.TotalSeconds} s; ask again."
+                    $"{room} has not answered within {s_roomTimeout.TotalSeconds} s; try again."
                 );
         }
 
@@ -52,26 +56,29 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
 
     private static int BytesOf(RoomItem item) => ServerFrames.Item(item).Length;
 
-    private async Task<bool> TryAnswerWithoutRoomAsync()
+    private async Task<bool> TryReplyWithoutRoomAsync()
     {
         if (
             await session.Gateway.Dispatcher.AuthorizeAsync(session.Caller, RoomEffects.Read, key).ConfigureAwait(false)
             is not { } rejection
         )
-            return await TryAnswerFromMemoryAsync().ConfigureAwait(false);
+            return await TryReplyFromMemoryAsync().ConfigureAwait(false);
         session.Commands.Answer(ServerFrames.Error(command.Id, rejection));
         return true;
     }
 
-    /// <summary>Call it only once the policy has allowed reading.</summary>
-    private Task<bool> TryAnswerFromMemoryAsync() => session.Pages.TryAnswerAsync(() => Task.FromResult(FromMemory()));
+    /// <summary>Replies from memory if possible. Call it only after the policy has allowed reading.</summary>
+    private Task<bool> TryReplyFromMemoryAsync() =>
+        session.Pages.TryAnswerAsync(() => Task.FromResult(ReadFromMemory()));
 
     private HistoryRange RangeOf(RoomAccess access) =>
         command.Fields.Before > 0
             ? new HistoryRange(access, command.Fields.Before, IsBackwards: true, (int)command.Limit)
             : new HistoryRange(access, command.After, IsBackwards: false, (int)command.Limit);
 
-    /// <summary>In parts, since messages may be long: no more is read than one part beyond what the frame takes.</summary>
+    /// <summary>
+    /// Reads the page in parts, because messages may be long. At most one part more than fits the frame is read.
+    /// </summary>
     private async Task<byte[]?> ReadAsync(HistoryRange range)
     {
         if (command.Fields.OnlyMessages)
@@ -86,7 +93,7 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
                 await session.Gateway.Relays.PageAsync(key, part.After, part.Count, part.Last).ConfigureAwait(false)
                 is not { } read
             )
-                return FromMemory() ?? ServerFrames.Error(command.Id, Rejections.DatabaseUnavailable());
+                return ReadFromMemory() ?? ServerFrames.Error(command.Id, Rejections.DatabaseUnavailable());
             var found = part.SliceOf(read);
             items.InsertRange(range.IsBackwards ? 0 : items.Count, found.Items);
             if (found.Next == 0)
@@ -95,17 +102,20 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
             rest = rest with { From = found.Next, Limit = rest.Limit - found.Items.Count };
         }
 
-        return FrameOf(range, range.SliceOf(items), isStale: false);
+        return EncodePage(range, range.SliceOf(items), isStale: false);
     }
 
     private async Task<byte[]?> ReadMessagesAsync(HistoryRange range)
     {
         var (page, rejection) = await range.MessagesAsync(session.Gateway.Host.Store, key).ConfigureAwait(false);
-        return rejection is null ? FrameOf(range, page, isStale: false) : ServerFrames.Error(command.Id, rejection);
+        return rejection is null ? EncodePage(range, page, isStale: false) : ServerFrames.Error(command.Id, rejection);
     }
 
-    /// <summary>Only for an open subscription, whose user may read the room. Null if this node's memory begins later than the page.</summary>
-    private byte[]? FromMemory()
+    /// <summary>
+    /// Builds the page from this node's memory. Returns null if the page is older than the cached events, or if the
+    /// connection has no open subscription to prove that the user may read the room.
+    /// </summary>
+    private byte[]? ReadFromMemory()
     {
         if (
             command.Fields.OnlyMessages
@@ -113,34 +123,37 @@ internal sealed class HistoryQuery(GatewaySession session, ClientFrame.Command c
         )
             return null;
 
-        // After the head was read, so that the check covers all of the page.
-        if (session.Subscriptions.RelayOfMember(cursor) is not { } relay)
+        // Check the membership after reading the head, so that the check covers the whole page.
+        if (session.Subscriptions.RelayOfMember(cursor) is not { } fanout)
             return null;
         var range = RangeOf(cursor.Access with { Head = head });
         List<RoomItem> items = [];
-        return relay.TryRead(range.After, items, range.Limit, out _)
-            ? FrameOf(range, range.SliceOf(items), isStale: true)
+        return fanout.TryRead(range.After, items, range.Limit, out _)
+            ? EncodePage(range, range.SliceOf(items), isStale: true)
             : null;
     }
 
-    /// <summary>At least one item. Of too many, those are left out that are furthest from where the page was asked for.</summary>
-    private byte[] FrameOf(HistoryRange range, HistorySlice page, bool isStale)
+    /// <summary>
+    /// Encodes a page with at least one item. If not all items fit, those furthest from the requested position are
+    /// omitted.
+    /// </summary>
+    private byte[] EncodePage(HistoryRange range, HistorySlice page, bool isStale)
     {
         var bytes = 0;
-        var fitting = (range.IsBackwards ? page.Items.Reverse() : page.Items)
+        var fittingCount = (range.IsBackwards ? page.Items.Reverse() : page.Items)
             .TakeWhile((item, i) => (bytes += BytesOf(item)) <= GatewayLimits.FrameBytesSoft || i == 0)
             .Count();
         var isCutShort = range.IsBackwards && bytes > GatewayLimits.FrameBytesSoft;
-        var shown = page with
+        var included = page with
         {
-            Items = [.. range.IsBackwards ? page.Items.TakeLast(fitting) : page.Items.Take(fitting)],
+            Items = [.. range.IsBackwards ? page.Items.TakeLast(fittingCount) : page.Items.Take(fittingCount)],
             Begins = isCutShort ? 0 : page.Begins,
         };
-        return ServerFrames.Ok(command.Id, w =>
+        return ServerFrames.Ok(command.Id, json =>
         {
             if (isStale)
-                w.WriteBoolean("stale", true);
-            HistoryFrames.Write(w, shown);
+                json.WriteBoolean("stale", true);
+            HistoryFrames.Write(json, included);
         });
     }
 }

@@ -4,96 +4,107 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A connection's create, join or leave, whose answer also begins or ends a stream.</summary>
-/// <remarks>Create it before the command is dispatched, and call <see cref="Settle"/> once, whatever the outcome.</remarks>
+/// <summary>
+/// Handles one create, join or leave command of a WebSocket, whose reply also starts or ends the room's stream.
+/// </summary>
+/// <remarks>
+/// Create it before the command is dispatched, and call <see cref="Settle"/> once, whatever the outcome.
+/// </remarks>
 internal sealed class MembershipChange
 {
     private readonly GatewaySession _session;
     private readonly ClientFrame.Command _command;
     private readonly string _key;
-    private readonly Stay _stay;
+    private readonly Stay _pending;
     private readonly int _rechecks;
     private readonly Task<MembershipStatus?>? _beforeLeave;
-    private StreamStart? _stream;
-    private long _seq;
+    private StreamStart? _streamStart;
+    private long _leaveSeq;
 
     public MembershipChange(GatewaySession session, ClientFrame.Command command, string key, bool isLeave)
     {
         _session = session;
         _command = command;
         _key = key;
-        _stay = Subscriptions.Stays.Begin(Room, isLeave);
+        _pending = Subscriptions.Stays.Begin(Room, isLeave);
         _rechecks = session.Subscriber.Rechecks;
 
-        // After the leave, the room no longer says what the user could read.
+        // Ask now, because after the leave the room no longer reports what the user was allowed to read.
         if (isLeave && Subscriptions.Resumes.Has(Room))
             _beforeLeave = TryMembershipAsync();
     }
 
-    /// <summary>A connection that streams a conference is in the call already, and must not take it over from itself.</summary>
-    public ulong Device => _stay.IsLeave || Subscriptions.Has(Room) ? 0 : _session.SignIn.Device;
+    /// <summary>
+    /// The device id to send with the command; 0 for none. A connection that already streams a conference sends none,
+    /// so that it does not take the call over from itself.
+    /// </summary>
+    public ulong Device => _pending.IsLeave || Subscriptions.Has(Room) ? 0 : _session.SignIn.Device;
 
     private string Room => _command.Room!;
 
     private SessionSubscriptions Subscriptions => _session.Subscriptions;
 
-    /// <summary>The room has accepted the command. Returns the answer.</summary>
+    /// <summary>Records that the room has accepted the command, and returns the encoded reply.</summary>
     public Task<byte[]> AcceptAsync(RoomReply reply) =>
-        _stay.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
+        _pending.IsLeave ? AcceptLeaveAsync(reply) : AcceptJoinAsync(reply);
 
-    /// <summary>Sends the answer when the earlier changes of this room are answered.</summary>
-    public void Settle(byte[] answer) => Subscriptions.Stays.Settle(Room, _stay, () =>
+    /// <summary>Sends the reply once all earlier membership commands for this room have been replied to.</summary>
+    public void Settle(byte[] replyFrame) => Subscriptions.Stays.Settle(Room, _pending, () =>
         {
-            if (_stream is null)
-                Subscriptions.Failed(Room, _stay, answer);
-            else if (_stay.IsLeave)
-                Subscriptions.Left(Room, _seq, _stream, answer);
+            if (_streamStart is null)
+                Subscriptions.Failed(Room, _pending, replyFrame);
+            else if (_pending.IsLeave)
+                Subscriptions.Left(Room, _leaveSeq, _streamStart, replyFrame);
             else
-                Subscriptions.Joined(Room, _stream, answer);
+                Subscriptions.Joined(Room, _streamStart, replyFrame);
         });
 
     private async Task<byte[]> AcceptLeaveAsync(RoomReply reply)
     {
         var before = _beforeLeave is null ? null : await _beforeLeave.ConfigureAwait(false);
-        _seq = reply.Seq;
+        _leaveSeq = reply.Seq;
         var access = before is null ? default : RoomAccess.BeforeLeave(_key, before, reply.Seq);
 
-        // The room no longer says whether the user was a member, or has only declined an invitation.
-        var isLikeJoin = access.IsMember && access.Since != before!.JoinedSeq;
+        // If the membership had already ended, the room cannot tell whether the user was a member or only declined an
+        // invitation. Reading then requires the permission to join.
+        var needsJoinPermission = access.IsMember && access.Since != before!.JoinedSeq;
         if (
-            isLikeJoin
+            needsJoinPermission
             && await _session.Subscriber.WhyNotAsync(RoomEffects.Join, _key).ConfigureAwait(false) is not null
         )
             access = default;
-        _stream = new StreamStart(access, After: 0, _rechecks);
-        return ServerFrames.Ok(_command.Id, w => w.WriteNumber("seq", reply.Seq));
+        _streamStart = new StreamStart(access, After: 0, _rechecks);
+        return ServerFrames.Ok(_command.Id, json => json.WriteNumber("seq", reply.Seq));
     }
 
     private async Task<byte[]> AcceptJoinAsync(RoomReply reply)
     {
         var access = RoomAccess.Of(Room, reply);
 
-        // A room that is streamed already goes on where it is.
+        // The newest field is ignored for a room that is already streamed, which continues from its cursor.
         long? newestAfter =
             _command.Fields.Newest < 0 || Subscriptions.Has(Room)
                 ? null
                 : access.Clamp(reply.Head - _command.Fields.Newest);
         var at =
             newestAfter == reply.Head ? (await TryMembershipAsync().ConfigureAwait(false))?.TimeOf(reply.Head) ?? 0 : 0;
-        _stream = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
-        return ServerFrames.Ok(_command.Id, w =>
+        _streamStart = new StreamStart(access, newestAfter ?? Math.Max(reply.Seq, reply.Since), _rechecks);
+        return ServerFrames.Ok(_command.Id, json =>
         {
-            w.WriteNumber("seq", reply.Seq);
+            json.WriteNumber("seq", reply.Seq);
             if (newestAfter is { } after)
-                w.WriteNumber("after", after);
+                json.WriteNumber("after", after);
             if (at > 0)
-                w.WriteNumber("at", at);
-            w.WriteNumber("members", reply.Members);
-            w.WriteNumber("head", reply.Head);
+                json.WriteNumber("at", at);
+            json.WriteNumber("members", reply.Members);
+            json.WriteNumber("head", reply.Head);
         });
     }
 
-    /// <summary>Null if the room does not answer, or the policy does not let the user read it.</summary>
+    /// <summary>
+    /// Returns the user's membership status; null if the room does not reply or the policy does not let the user read
+    /// it.
+    /// </summary>
     private async Task<MembershipStatus?> TryMembershipAsync()
     {
         try

@@ -2,10 +2,10 @@ using System.Buffers;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A frame of the client in a buffer of the pool, which it gives back.</summary>
+/// <summary>A frame from the client, in a pooled buffer. Disposing it returns the buffer to the pool.</summary>
 internal sealed class ReceivedFrame(byte[] buffer, int length) : IDisposable
 {
-    /// <summary>Stands for a frame that is longer than it may be.</summary>
+    /// <summary>The sentinel for a frame that exceeds the size limit.</summary>
     public static readonly ReceivedFrame TooLong = new([], 0);
 
     public ReadOnlyMemory<byte> Memory => buffer.AsMemory(0, length);

@@ -1,37 +1,41 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Limits how many rooms this node resumes at once. Thread-safe.</summary>
+/// <summary>
+/// Limits how many room streams this node resumes concurrently for reconnecting clients. Thread-safe.
+/// </summary>
 /// <remarks>
-/// The clients of a failed node bring tens of thousands. All at once, their calls would wait so long that they are sent again,
-/// and the users' lists and open rooms would wait behind them.
+/// The clients of a failed node resume tens of thousands of rooms. Without a limit, those calls would wait so long that
+/// they are retried, and they would delay the room lists and the rooms that users have open.
 /// </remarks>
 internal sealed class ResumeGate(TimeProvider time)
 {
     public const int AtOnce = 64;
 
-    /// <summary>A room that does not answer keeps its place no longer, so that it does not hold up the others.</summary>
+    /// <summary>
+    /// The maximum time for which one resume holds a slot, so that a room that does not reply cannot delay the others.
+    /// </summary>
     public static readonly TimeSpan PlaceKeptFor = TimeSpan.FromMilliseconds(250);
 
-    private readonly SemaphoreSlim _places = new(AtOnce);
+    private readonly SemaphoreSlim _slots = new(AtOnce);
 
     /// <summary>Starts one connection's resumes in their order. Connections take turns.</summary>
-    /// <param name="resumes">Each starts one, and never throws.</param>
-    /// <param name="closed">Ends the wait; the rest is not started.</param>
+    /// <param name="resumes">The functions that each start one resume. They must not throw.</param>
+    /// <param name="closed">Cancels the wait for a slot. The remaining resumes are then not started.</param>
     public async Task StartAsync(IEnumerable<Func<Task>> resumes, CancellationToken closed)
     {
         foreach (var start in resumes)
         {
-            var entered = _places.WaitAsync(closed);
+            var entered = _slots.WaitAsync(closed);
             await entered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!entered.IsCompletedSuccessfully)
                 return;
-            _ = LeaveAfterAsync(start());
+            _ = ReleaseSlotAfterAsync(start());
         }
     }
 
-    private async Task LeaveAfterAsync(Task resume)
+    private async Task ReleaseSlotAfterAsync(Task resume)
     {
         await resume.WaitAsync(PlaceKeptFor, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _places.Release();
+        _slots.Release();
     }
 }

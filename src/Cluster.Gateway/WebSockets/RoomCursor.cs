@@ -2,8 +2,11 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A subscription of a WebSocket, with what its frames need.</summary>
-/// <remarks>Owned by the session's writer, but for the members that say otherwise.</remarks>
+/// <summary>A room subscription of a WebSocket, with the state that is needed to build and order its frames.</summary>
+/// <remarks>
+/// Only the session's <see cref="SessionWriter"/> may use it, except for members that are guarded by the session's
+/// lock.
+/// </remarks>
 internal sealed class RoomCursor(GatewaySession session, string key, string room, StreamStart start)
     : RoomSubscription(session.Subscriber, key, room, start)
 {
@@ -12,24 +15,31 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
 
     public byte[] Prefix { get; } = ServerFrames.ItemsPrefix(room);
 
-    /// <summary>When the client last took something of the room.</summary>
+    /// <summary>The monotonic time at which a frame of this room was last sent to the client.</summary>
     public TimeSpan SentAt { get; set; }
 
-    /// <summary>Since when a trailing run of joins and leaves is kept back for a digest; null for none.</summary>
+    /// <summary>
+    /// The time since which a trailing run of joins and leaves has been held back for a digest; null if there is none.
+    /// </summary>
     public TimeSpan? HeldSince { get; set; }
 
-    /// <summary>The user's own leave was sent: nothing follows it unless a join does. Under the session's lock.</summary>
+    /// <summary>
+    /// True once the user's own leave was sent. No items follow unless the user joins again. Guarded by the session's
+    /// lock.
+    /// </summary>
     public bool HasLeft { get; set; }
 
-    /// <summary>The stream has ended. Under the session's lock.</summary>
+    /// <summary>True once the stream has ended. Guarded by the session's lock.</summary>
     public bool HasEnded { get; set; }
 
-    /// <summary>Leaves that wait until the stream has reached them, and the joins behind them. Under the session's lock.</summary>
+    /// <summary>
+    /// The leaves that the stream has not reached yet, and the joins that follow them. Guarded by the session's lock.
+    /// </summary>
     public Queue<Turn> Turns { get; } = [];
 
     /// <summary>
-    /// It is in the writer's queue. Set under the session's lock; a thread that reads true without the lock knows that the writer
-    /// has yet to look at whatever was there before.
+    /// True while the subscription is in the writer's queue. It is set under the session's lock. A thread that reads
+    /// true without the lock knows that the writer will still see all earlier changes.
     /// </summary>
     public bool IsDirty
     {
@@ -37,12 +47,18 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
         set => _isDirty = value;
     }
 
-    /// <summary>Nothing keeps its items back or ends them. Each change of that wakes the writer, which so needs no lock.</summary>
+    /// <summary>
+    /// True if nothing holds back or ends the stream's items, so the writer may use its fast path. Each change of this
+    /// state wakes the writer, which therefore needs no lock to read it.
+    /// </summary>
     public bool IsPlain => Relay is { Drafts.IsEmpty: true } && !HasEnded && !HasLeft && !WaitsForTime;
 
+    /// <summary>
+    /// True if a digest or a leave is pending, so the writer must check the stream again even without new items.
+    /// </summary>
     public bool WaitsForTime => HeldSince is not null || Held is not null || Turns.Count > 0;
 
-    public override void RoomChanged(RoomRelay relay) => _writer.LookAt(this, relay);
+    public override void RoomChanged(RoomRelay fanout) => _writer.LookAt(this, fanout);
 
     public override void Typing(string user)
     {
@@ -56,12 +72,15 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
 
     protected override void OnEnded(Rejection reason) => session.Subscriptions.Revoke(this, reason);
 
-    /// <summary>A leave ends the stream at its sequence number, and a join begins it again after its own. Either is answered then.</summary>
-    /// <param name="IsJoin">Else it is a leave.</param>
-    /// <param name="Seq">Of either.</param>
-    /// <param name="Ok">The answer; null for the end of a membership that this connection did not ask for.</param>
-    /// <param name="Since">When it began to wait.</param>
-    /// <param name="Access">With a join: of the new membership.</param>
+    /// <summary>
+    /// A pending leave or join. A leave ends the stream at its sequence number, and a join restarts the stream after
+    /// its own. The reply is sent at that point.
+    /// </summary>
+    /// <param name="IsJoin">True for a join, false for a leave.</param>
+    /// <param name="Seq">The sequence number of the join or leave.</param>
+    /// <param name="Ok">The encoded reply; null if the membership ended without a request from this connection.</param>
+    /// <param name="Since">The monotonic time at which it was queued.</param>
+    /// <param name="Access">For a join, the events that the user may read during the new membership.</param>
     internal readonly record struct Turn(
         bool IsJoin,
         long Seq,

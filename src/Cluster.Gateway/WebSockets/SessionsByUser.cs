@@ -1,6 +1,6 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Finds the sessions of one user without looking at all. Thread-safe.</summary>
+/// <summary>An index of this node's WebSocket sessions by user id. Thread-safe.</summary>
 internal sealed class SessionsByUser
 {
     private readonly Dictionary<string, GatewaySession[]> _sessions = new(StringComparer.Ordinal);

@@ -1,67 +1,75 @@
 namespace ActorCluster.Gateway;
 
-/// <summary>Tells a client of its creates, joins and leaves of a room in the order in which it sent them, or it would forget a room that it is in.</summary>
+/// <summary>
+/// Sends the replies to a connection's creates, joins and leaves of each room in the order of the commands. Otherwise
+/// the client could forget a room that it is in.
+/// </summary>
 /// <remarks>
-/// They may be known in another order: 1. a leave is sent again, and a join behind it. 2. The leave is a repeat, whose answer takes longer.
-/// 3. The join is answered meanwhile.
+/// The commands can complete in another order. For example, a client retries a leave and then sends a join. The reply
+/// to the retried leave takes longer, so the join completes first.
 /// </remarks>
-/// <param name="sessionLock">Guards this as well as what outcomes change.</param>
+/// <param name="sessionLock">The lock that guards both this object and the state that the replies change.</param>
 internal sealed class StayOrder(Lock sessionLock)
 {
-    private readonly Dictionary<string, OfRoom> _rooms = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RoomQueue> _rooms = new(StringComparer.Ordinal);
 
     public Stay Begin(string room, bool isLeave)
     {
-        var stay = new Stay(isLeave);
+        var pending = new Stay(isLeave);
         lock (sessionLock)
         {
-            if (!_rooms.TryGetValue(room, out var stays))
-                stays = _rooms[room] = new OfRoom();
-            stays.Waiting.Enqueue(stay);
+            if (!_rooms.TryGetValue(room, out var queue))
+                queue = _rooms[room] = new RoomQueue();
+            queue.Waiting.Enqueue(pending);
         }
-        return stay;
+        return pending;
     }
 
-    /// <summary>How many leaves of a room this connection waits for. Under the lock.</summary>
+    /// <summary>Returns the number of pending leaves of a room. The caller must hold the session's lock.</summary>
     public int LeavesUnderWay(string room) =>
-        _rooms.TryGetValue(room, out var stays) ? stays.Waiting.Count(s => s.IsLeave) : 0;
+        _rooms.TryGetValue(room, out var queue) ? queue.Waiting.Count(s => s.IsLeave) : 0;
 
-    /// <summary>Takes an outcome, and tells what has its turn.</summary>
-    public void Settle(string room, Stay stay, Action outcome)
+    /// <summary>Records a command's outcome, and sends all replies that no longer wait for an earlier one.</summary>
+    public void Settle(string room, Stay pending, Action outcome)
     {
-        OfRoom stays;
+        RoomQueue queue;
         lock (sessionLock)
         {
-            stay.Outcome = outcome;
-            stays = _rooms[room];
-            if (stays.IsBeingTold)
+            pending.Outcome = outcome;
+            queue = _rooms[room];
+            if (queue.IsSending)
                 return;
-            stays.IsBeingTold = true;
+            queue.IsSending = true;
         }
         while (true)
         {
             Stay? next;
             lock (sessionLock)
             {
-                if (!stays.Waiting.TryPeek(out next))
+                if (!queue.Waiting.TryPeek(out next))
                     _rooms.Remove(room);
                 if (next?.Outcome is null)
                 {
-                    stays.IsBeingTold = false;
+                    queue.IsSending = false;
                     return;
                 }
             }
             next.Outcome();
+
+            // Dequeue only now, so that a leave that the stream reaches meanwhile is recognized as this connection's
+            // own.
             lock (sessionLock)
-                stays.Waiting.Dequeue(); // Not before: until then a leave that the stream shows is known to be this connection's own.
+                queue.Waiting.Dequeue();
         }
     }
 
-    private sealed class OfRoom
+    private sealed class RoomQueue
     {
         public Queue<Stay> Waiting { get; } = [];
 
-        /// <summary>A thread is telling outcomes; it goes on to those that come meanwhile.</summary>
-        public bool IsBeingTold { get; set; }
+        /// <summary>
+        /// True while a thread is sending replies. That thread also sends those that become ready meanwhile.
+        /// </summary>
+        public bool IsSending { get; set; }
     }
 }

@@ -3,19 +3,24 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Makes the next frame of a subscription: its items as they are, or a digest for a run of joins and leaves.</summary>
-/// <remarks>Only the pump of <see cref="SessionWriter"/> uses it.</remarks>
+/// <summary>
+/// Builds the next <c>items</c> frame of a room subscription. In a large room, it replaces each run of joins and leaves
+/// with a digest.
+/// </summary>
+/// <remarks>Only the send loop of <see cref="SessionWriter"/> uses it.</remarks>
 internal sealed class StreamFramer(GatewaySession session)
 {
     private const int ItemsPerFrame = 256;
-    private const int ItemsKept = 4;
-    private const int SharedFrameBytes = 16 * 1024; // A relay keeps its last one.
+    private const int IdleCapacityMax = 4;
+    private const int SharedFrameBytes = 16 * 1024; // Limited, because each fanout keeps its last shared frame.
 
     private readonly List<RoomItem> _items = [];
 
     public ItemsFrame Frame { get; } = new();
 
-    /// <summary>Writes what follows the cursor into <see cref="Frame"/>. False if there is nothing to send.</summary>
+    /// <summary>
+    /// Writes the items after the cursor into <see cref="Frame"/>. Returns false if there is nothing to send.
+    /// </summary>
     public async ValueTask<bool> FillAsync(RoomCursor cursor)
     {
         lock (session.Lock)
@@ -31,7 +36,9 @@ internal sealed class StreamFramer(GatewaySession session)
         }
         catch (Exception)
         {
-            outcome = ReadOutcome.Unavailable; // It was logged. The stream goes on when the client finds a newer node.
+            // The failure is already logged. The stream continues once the client connects to a node of a newer
+            // release.
+            outcome = ReadOutcome.Unavailable;
         }
 
         if (outcome == ReadOutcome.Unavailable)
@@ -39,15 +46,15 @@ internal sealed class StreamFramer(GatewaySession session)
         long end;
         lock (session.Lock)
         {
-            end = cursor.Turns.TryPeek(out var turn) ? turn.Seq : long.MaxValue;
+            end = cursor.Turns.TryPeek(out var transition) ? transition.Seq : long.MaxValue;
             if (outcome == ReadOutcome.Skipped && !cursor.HasEnded)
                 session.Writer.Send(ServerFrames.Skip(cursor.Room, cursor.After));
         }
 
         var after = cursor.After;
-        var hasHeld = cursor.Held is not null;
+        var hadPendingDigest = cursor.Held is not null;
         var hasFrame = Write(cursor, end);
-        if (hasFrame && !hasHeld)
+        if (hasFrame && !hadPendingDigest)
             Share(cursor, after);
         var mayHaveMore =
             outcome == ReadOutcome.Behind
@@ -56,56 +63,65 @@ internal sealed class StreamFramer(GatewaySession session)
         if (outcome == ReadOutcome.Skipped || (cursor.After > after && mayHaveMore))
             session.Writer.MarkDirty(cursor);
 
-        // A session that falls silent keeps no items, and no room for many.
+        // An idle session must not keep items or a large list alive.
         _items.Clear();
-        if (_items.Capacity > ItemsKept)
+        if (_items.Capacity > IdleCapacityMax)
             _items.Capacity = 0;
         return hasFrame;
     }
 
-    /// <summary>Rows of the former engine have no member count, so they get no digest. A conference shows who is there.</summary>
+    /// <summary>
+    /// Returns true if an item may be part of a digest. Events from the classic engine have no member count, so they
+    /// are never summarized. Neither are those of a conference, which shows each participant.
+    /// </summary>
     private static bool MayDigest(RoomCursor cursor, RoomItem item) =>
         item is { MembersAfter: > GatewayLimits.DigestAbove, Event: JoinedEvent or LeftEvent }
         && !ConferenceKey.Is(cursor.Room)
         && !cursor.EndsWith(item);
 
-    /// <summary>Messages read the same for all. Of joins and leaves some sessions make a digest, and for one a leave is the end.</summary>
+    /// <summary>
+    /// Offers the frame to the room's other sessions if it has only messages, which are the same for all. Joins and
+    /// leaves are not: some sessions summarize them, and a leave ends one user's stream.
+    /// </summary>
     private void Share(RoomCursor cursor, long after)
     {
         if (
             Frame.Length <= SharedFrameBytes
-            && cursor.Relay is { HasSeveral: true } relay
+            && cursor.Relay is { HasSeveral: true } fanout
             && cursor.After == _items[^1].Seq
             && _items.TrueForAll(item => item.Event is SaidEvent)
         )
         {
-            relay.Share(new RoomFrame(cursor.Room, after, cursor.After, Frame.Bytes.ToArray()), _items);
+            fanout.Share(new RoomFrame(cursor.Room, after, cursor.After, Frame.Bytes.ToArray()), _items);
         }
     }
 
+    /// <summary>
+    /// Writes the items up to the sequence number <paramref name="end"/>. Returns false if the frame stays empty.
+    /// </summary>
     private bool Write(RoomCursor cursor, long end)
     {
         for (var i = 0; i < _items.Count && _items[i].Seq <= end && Frame.Length < GatewayLimits.FrameBytesSoft; )
         {
-            var run = i;
-            while (run < _items.Count && _items[run].Seq <= end && MayDigest(cursor, _items[run]))
-                run++;
-            if (run > i)
+            var runEnd = i;
+            while (runEnd < _items.Count && _items[runEnd].Seq <= end && MayDigest(cursor, _items[runEnd]))
+                runEnd++;
+            if (runEnd > i)
             {
-                var mayGrow = run == _items.Count && _items.Count < ItemsPerFrame && end == long.MaxValue;
-                if (mayGrow && Holds(cursor))
+                var mayGrow = runEnd == _items.Count && _items.Count < ItemsPerFrame && end == long.MaxValue;
+                if (mayGrow && ShouldHoldBack(cursor))
                     break;
-                Frame.Add(cursor.Prefix, DigestOf(i, run));
-                cursor.After = _items[run - 1].Seq;
+                Frame.Add(cursor.Prefix, EncodeDigest(i, runEnd));
+                cursor.After = _items[runEnd - 1].Seq;
                 cursor.HeldSince = null;
-                i = run;
+                i = runEnd;
                 continue;
             }
 
             var item = _items[i++];
             if (item.Event.IsOfAudience && cursor.TryHold(item, session.Now))
                 continue;
-            AddHeld(cursor);
+            AddPendingDigest(cursor);
             Frame.Add(cursor.Prefix, ServerFrames.Item(cursor.Take(item)));
             cursor.HeldSince = null;
             if (!cursor.EndsWith(item))
@@ -114,29 +130,36 @@ internal sealed class StreamFramer(GatewaySession session)
             break;
         }
 
-        if (cursor.Held is { } held && cursor.Relay is not null && (session.Now >= held.DueAt || end != long.MaxValue))
-            AddHeld(cursor);
+        if (
+            cursor.Held is { } pendingDigest
+            && cursor.Relay is not null
+            && (session.Now >= pendingDigest.DueAt || end != long.MaxValue)
+        )
+            AddPendingDigest(cursor);
         if (Frame.Length == 0)
             return false;
         Frame.Close();
         return true;
     }
 
-    private void AddHeld(RoomCursor cursor)
+    private void AddPendingDigest(RoomCursor cursor)
     {
         if (cursor.TakeHeld() is { } digest)
             Frame.Add(cursor.Prefix, digest.Encode());
     }
 
-    /// <summary>A run that may still grow waits a second, so that a burst becomes one digest. A message after it ends it at once.</summary>
-    private bool Holds(RoomCursor cursor)
+    /// <summary>
+    /// Returns true while a trailing run should be held back. It waits a second, so that a burst becomes one digest. A
+    /// message after the run ends the wait immediately.
+    /// </summary>
+    private bool ShouldHoldBack(RoomCursor cursor)
     {
         var now = session.Now;
         cursor.HeldSince ??= now;
         return now - cursor.HeldSince < GatewayLimits.DigestEvery;
     }
 
-    private byte[] DigestOf(int from, int to)
+    private byte[] EncodeDigest(int from, int to)
     {
         var joined = 0;
         for (var i = from; i < to; i++)

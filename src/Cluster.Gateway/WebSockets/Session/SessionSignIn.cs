@@ -5,14 +5,17 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Who a connection belongs to: the welcome, the session token, and the renewal and expiry of its credentials.</summary>
+/// <summary>
+/// Manages a connection's identity: the welcome frame, the session token, and the renewal and expiry of the
+/// credentials.
+/// </summary>
 internal sealed class SessionSignIn(GatewaySession session, Credentials credentials)
 {
     private const int SpreadStepMs = 50;
 
     private volatile Credentials _credentials = credentials;
     private volatile bool _isWelcomed;
-    private TimeSpan _tokenAt;
+    private TimeSpan _tokenIssuedAt;
     private int _spreadMs;
 
     public Credentials Credentials => _credentials;
@@ -22,18 +25,20 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     /// <inheritdoc cref="Rooms.JoinCommand.Device" />
     public ulong Device => (ulong)Client.Value;
 
-    /// <summary>No notification may come before the welcome.</summary>
+    /// <summary>True once the welcome frame is queued. No notification may be sent before that.</summary>
     public bool IsWelcomed => _isWelcomed;
 
     private ClusterGateway Gateway => session.Gateway;
 
-    /// <summary>Answers a hello. False if its token is rejected, which closes the connection.</summary>
+    /// <summary>
+    /// Replies to a hello. Returns false if its session token is rejected, which closes the connection.
+    /// </summary>
     public bool TryWelcome(ClientFrame.Hello hello)
     {
         var now = Gateway.UtcNow;
         var reason = "";
         if (
-            (hello.Token is null ? NewClient() : Gateway.Tokens.Check(hello.Token, session.User, now, out reason))
+            (hello.Token is null ? NewClientId() : Gateway.Tokens.Check(hello.Token, session.User, now, out reason))
             is not { } client
         )
         {
@@ -43,9 +48,11 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
         Client = client;
         Gateway.Greeted(client, session);
-        _tokenAt = session.Now;
+        _tokenIssuedAt = session.Now;
         _spreadMs = Gateway.SpreadMs;
-        var expiresIn = Credentials.Guest is null ? Credentials.ExpiresAt - now : null; // A guest has nothing to renew.
+
+        // A guest is not told the expiry, because a guest link cannot be renewed.
+        var expiresIn = Credentials.Guest is null ? Credentials.ExpiresAt - now : null;
         var welcome = ServerFrames.Welcome(
             client.ToString(),
             Gateway.Tokens.Issue(session.User, client, now),
@@ -65,7 +72,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         return true;
     }
 
-    /// <summary>Replaces the credentials, checks the subscriptions against the new ones, and returns the answer.</summary>
+    /// <summary>
+    /// Replaces the credentials, checks the subscriptions against the new ones, and returns the encoded reply.
+    /// </summary>
     public async Task<byte[]> RenewAsync(ClientFrame.Command command)
     {
         Credentials? renewed;
@@ -78,11 +87,12 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         }
         catch (Exception cause) when (!session.Closed.IsCancellationRequested)
         {
-            session.Log.RenewalFailed(session.User, cause.GetType().Name); // Its message might quote the token.
+            // Log only the exception's type, because its message might quote the token.
+            session.Log.RenewalFailed(session.User, cause.GetType().Name);
             return ServerFrames.Error(
                 command.Id,
                 "Unavailable",
-                "The token could not be checked; ask again.",
+                "The token could not be checked; try again.",
                 retry: true,
                 afterMs: 1_000
             );
@@ -90,24 +100,27 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
         if (renewed?.User is null || renewed.ExpiresAt <= Gateway.UtcNow)
         {
-            const string Why = "The access token was not accepted: it has expired, or is not for this server.";
-            return ServerFrames.Error(command.Id, "NoUser", Why, retry: false);
+            const string Message = "The access token was not accepted: it has expired, or is not for this server.";
+            return ServerFrames.Error(command.Id, "NoUser", Message, retry: false);
         }
 
         if (renewed.User != session.User)
             return ServerFrames.Error(
                 command.Id,
                 "OtherUser",
-                $"The access token is not of {session.User}.",
+                $"The access token does not belong to {session.User}.",
                 retry: false
             );
-        if (await TryTakeAsync(renewed).ConfigureAwait(false) is { } failure)
+        if (await ApplyCredentialsAsync(renewed).ConfigureAwait(false) is { } failure)
             return ServerFrames.Error(command.Id, failure);
         await Gateway.DisplayNames.NoteAsync(renewed).ConfigureAwait(false);
-        return ServerFrames.Ok(command.Id, w => ServerFrames.WriteExpiry(w, renewed.ExpiresAt - Gateway.UtcNow));
+        return ServerFrames.Ok(command.Id, json => ServerFrames.WriteExpiry(json, renewed.ExpiresAt - Gateway.UtcNow));
     }
 
-    /// <summary>Ends a connection whose credentials have expired, and keeps what the welcome has said up to date.</summary>
+    /// <summary>
+    /// Closes the connection if its credentials have expired. Otherwise refreshes the session token and the reconnect
+    /// spread that the welcome frame gave the client.
+    /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
         if (Credentials.ExpiresAt is { } expiry && expiry <= Gateway.UtcNow)
@@ -120,9 +133,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
         if (!IsWelcomed)
             return;
-        if (now - _tokenAt >= GatewayLimits.TokenEvery)
+        if (now - _tokenIssuedAt >= GatewayLimits.TokenEvery)
         {
-            _tokenAt = now;
+            _tokenIssuedAt = now;
             session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
         }
 
@@ -132,18 +145,23 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         session.Writer.Send(ServerFrames.Spread(spreadMs));
     }
 
-    private static ClientId NewClient()
+    private static ClientId NewClientId()
     {
         Span<byte> bits = stackalloc byte[16];
         RandomNumberGenerator.Fill(bits);
         return new ClientId(BinaryPrimitives.ReadUInt128BigEndian(bits));
     }
 
-    /// <summary>Null unless the policy fails, which leaves the former credentials in place.</summary>
-    private async Task<Rejection?> TryTakeAsync(Credentials renewed)
+    /// <summary>
+    /// Switches to renewed credentials. Returns a rejection if the policy fails, which leaves the previous credentials
+    /// in place; otherwise null.
+    /// </summary>
+    private async Task<Rejection?> ApplyCredentialsAsync(Credentials renewed)
     {
-        var former = _credentials;
-        _credentials = renewed; // First, so that a sign-out of their session finds this connection meanwhile.
+        var previous = _credentials;
+
+        // Set them first, so that a sign-out of the new sign-in session finds this connection during the check.
+        _credentials = renewed;
         try
         {
             await session.Subscriber.RenewAsync(renewed.ToCaller()).ConfigureAwait(false);
@@ -153,7 +171,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         }
         catch (HostException failure)
         {
-            _credentials = former;
+            _credentials = previous;
             return Failures.Of(failure);
         }
     }

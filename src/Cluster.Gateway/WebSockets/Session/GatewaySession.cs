@@ -7,8 +7,13 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>One WebSocket connection: its parts and its lifetime. It holds nothing that a reconnect to another node would miss.</summary>
-/// <remarks>Only the reader and the writer touch the socket. Everything else leaves work for them under one short lock.</remarks>
+/// <summary>
+/// One WebSocket connection. It owns the connection's components and controls their lifetime. It holds no state that is
+/// lost when the client reconnects to another node.
+/// </summary>
+/// <remarks>
+/// Only the reader and the writer use the socket. The other components queue work for them under one briefly held lock.
+/// </remarks>
 internal sealed class GatewaySession
 {
     /// <summary>How long each step of closing may take.</summary>
@@ -30,7 +35,7 @@ internal sealed class GatewaySession
         From = Request.Connection.RemoteIpAddress;
         Subscriber = new Subscriber(gateway.Subscriptions, credentials.ToCaller());
 
-        // The directory would tell a guest who exists.
+        // Guests get no user directory, because it would reveal which users exist.
         Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null);
         Writer = new SessionWriter(this, socket, _closed);
         SignIn = new SessionSignIn(this, credentials);
@@ -52,9 +57,15 @@ internal sealed class GatewaySession
 
     public IPAddress? From { get; }
 
+    /// <summary>
+    /// True if the client connected directly to the node's listen URL, and so may be told those of the other nodes.
+    /// </summary>
     public bool CameByListenUrl { get; init; }
 
-    /// <summary>Guards the writer's queues and the subscriptions together, so that a change and its frame are one step.</summary>
+    /// <summary>
+    /// Guards both the writer's queues and the subscriptions, so that a state change and the queuing of its frame are
+    /// atomic.
+    /// </summary>
     public Lock Lock { get; } = new();
 
     public Subscriber Subscriber { get; }
@@ -73,7 +84,9 @@ internal sealed class GatewaySession
 
     public SessionCommands Commands { get; }
 
-    /// <summary>Created by the first query for a page: most connections are idle.</summary>
+    /// <summary>
+    /// Runs the queries with large replies. It is created on first use, because most connections are idle.
+    /// </summary>
     public SessionPages Pages
     {
         get
@@ -83,7 +96,7 @@ internal sealed class GatewaySession
         }
     }
 
-    /// <summary>Created by the first command for one of the application's entities.</summary>
+    /// <summary>Runs the commands for the application's entities. It is created on first use.</summary>
     public SessionEntities Entities
     {
         get
@@ -93,7 +106,7 @@ internal sealed class GatewaySession
         }
     }
 
-    /// <summary>Null if the connection has never used an entity.</summary>
+    /// <summary>The entity subscriptions; null if the connection has never used an entity.</summary>
     public EntityStreams? EntityStreams => _entities?.Streams;
 
     public string User => Subscriber.User;
@@ -134,7 +147,8 @@ internal sealed class GatewaySession
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
         {
-            Log.ConnectionBroke(User, cause.Message); // The client comes back with its token; nothing of it is kept here.
+            // There is no state to save, because the client reconnects with its session token.
+            Log.ConnectionBroke(User, cause.Message);
         }
         catch (Exception cause)
         {
@@ -146,10 +160,14 @@ internal sealed class GatewaySession
         }
     }
 
-    /// <summary>Sends a last frame and closes. Returns when that is sent, or after the limit.</summary>
+    /// <summary>
+    /// Sends a last frame and closes the connection. Returns when the frame is sent, or after the timeout.
+    /// </summary>
     /// <param name="frame">The last frame.</param>
-    /// <param name="limit">After it the connection is cut.</param>
-    /// <param name="atOnce">Answers that wait are dropped: the client asks again on its next connection.</param>
+    /// <param name="limit">The time after which the connection is aborted.</param>
+    /// <param name="atOnce">
+    /// True to drop the queued replies. The client retries those commands on its next connection.
+    /// </param>
     public async Task GoAwayAsync(byte[] frame, TimeSpan limit, bool atOnce = false)
     {
         Writer.Finish(frame, atOnce);
@@ -158,7 +176,9 @@ internal sealed class GatewaySession
             _socket.Abort();
     }
 
-    /// <summary>Closes the connection of a user who may no longer use it: nothing more is sent or carried out.</summary>
+    /// <summary>
+    /// Closes the connection with a <c>bye</c> frame. No queued frame is sent, and no further command is executed.
+    /// </summary>
     public void Dismiss(string code, string message) =>
         _ = GoAwayAsync(ServerFrames.Bye(code, message), CloseWithin, atOnce: true);
 
@@ -166,7 +186,10 @@ internal sealed class GatewaySession
     public void SignOut(string code = "SignedOut", string message = "This session was ended; sign in again.") =>
         Subscriber.SignOut(() => Dismiss(code, message));
 
-    /// <summary>Does what waits for time alone. To be called about four times a second.</summary>
+    /// <summary>
+    /// Performs the time-driven work: delayed frames, token refresh, expiry and the slow-client check. Call it about
+    /// four times a second.
+    /// </summary>
     public void Tick(TimeSpan now, int spreadMs)
     {
         Subscriptions.LookAtHeld();
@@ -183,7 +206,7 @@ internal sealed class GatewaySession
     public ValueTask<Result<T>> DispatchAsync<T>(Request<T> request) =>
         Gateway.Dispatcher.DispatchAsync(Caller, request);
 
-    /// <summary>Null unless the user is a guest who may not send this command.</summary>
+    /// <summary>Returns a rejection if the user is a guest who may not send this command; otherwise null.</summary>
     public Rejection? UnlessForGuest(string command, string? room) =>
         Caller.Guest is { } link ? Guests.Check(link, command, room is null ? null : Names.KeyOf(room)) : null;
 

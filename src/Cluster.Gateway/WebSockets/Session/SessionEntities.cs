@@ -4,14 +4,14 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Answers a connection's commands for the application's entities. Thread-safe.</summary>
+/// <summary>Executes a connection's commands for the application's entities. Thread-safe.</summary>
 internal sealed class SessionEntities(GatewaySession session)
 {
     private readonly CallOrder<string> _order = new();
 
     public EntityStreams Streams { get; } = new(session);
 
-    /// <summary>Has answered unless it throws.</summary>
+    /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>
     public async Task AnswerAsync(long id, string command, EntityFields fields)
     {
         if (command == EntityFields.Unfollow)
@@ -24,13 +24,13 @@ internal sealed class SessionEntities(GatewaySession session)
         var kind = session.Gateway.Kinds.Find(fields.Kind);
         var rejection = kind is null
             ? OpenKinds.NotAllowed
-            : await TryAnswerAsync(id, command, kind, fields).ConfigureAwait(false);
+            : await TryReplyAsync(id, command, kind, fields).ConfigureAwait(false);
         if (rejection is not null)
             session.Commands.Answer(ServerFrames.Error(id, rejection));
     }
 
-    /// <summary>Answers and returns null, or returns the rejection.</summary>
-    private async Task<Rejection?> TryAnswerAsync(long id, string command, OpenKind kind, EntityFields fields)
+    /// <summary>Sends the reply and returns null, or returns a rejection for the caller to send.</summary>
+    private async Task<Rejection?> TryReplyAsync(long id, string command, OpenKind kind, EntityFields fields)
     {
         try
         {
@@ -38,7 +38,7 @@ internal sealed class SessionEntities(GatewaySession session)
                 command switch
                 {
                     EntityFields.Send => SendAsync(id, kind, fields),
-                    EntityFields.State => GetAsync(id, kind, fields.Id),
+                    EntityFields.State => GetStateAsync(id, kind, fields.Id),
                     _ => Streams.FollowAsync(id, kind, fields),
                 }
             ).ConfigureAwait(false);
@@ -51,26 +51,28 @@ internal sealed class SessionEntities(GatewaySession session)
 
     private async Task<Rejection?> SendAsync(long id, OpenKind kind, EntityFields fields)
     {
-        var (read, invalid) = kind.Read(fields.Command);
+        var (parsed, invalid) = kind.Read(fields.Command);
         if (invalid is not null)
             return invalid;
         var request = new EntityCommandRequest(
             kind.Calls,
             kind.KeyOf(fields.Id),
             new CommandId(session.SignIn.Client, id),
-            read.Written
+            parsed.Written
         );
 
-        // The commands leave in the order in which they came, however long the policy takes for each.
+        // Commands are dispatched in the order of their arrival, however long the policy takes for each.
         ValueTask<Result<JsonResult>> running;
         using (var turn = _order.Enter(request.Key))
         {
-            var denied = await kind.WhyNotSendAsync(session.Caller, fields.Id, read.Command).ConfigureAwait(false);
+            var denied = await kind.WhyNotSendAsync(session.Caller, fields.Id, parsed.Command).ConfigureAwait(false);
             await turn.Ready.ConfigureAwait(false);
             if (denied is not null)
                 return denied;
+
+            // The user may have been signed out. A closing writer never sends this rejection.
             if (session.Writer.IsClosing)
-                return OpenKinds.NotAllowed; // The user may have been signed out. This is never sent.
+                return OpenKinds.NotAllowed;
             running = session.DispatchAsync(request);
         }
 
@@ -81,17 +83,18 @@ internal sealed class SessionEntities(GatewaySession session)
             return kind.Faulted(fields.Id, error);
         if (result.Rejection is { } reason)
             return new Rejection("Rejected", reason);
-        session.Commands.Answer(ServerFrames.Ok(id, w => w.WriteNumber("seq", result.Seq)));
+        session.Commands.Answer(ServerFrames.Ok(id, json => json.WriteNumber("seq", result.Seq)));
         return null;
     }
 
-    private async Task<Rejection?> GetAsync(long id, OpenKind kind, string entity)
+    private async Task<Rejection?> GetStateAsync(long id, OpenKind kind, string entity)
     {
         if (await kind.WhyNotWatchAsync(session.Caller, entity).ConfigureAwait(false) is { } denied)
             return denied;
         var key = kind.KeyOf(entity);
 
-        // Before it takes its turn: an entity that does not answer must not hold up the pages of others.
+        // Contact the entity before entering the queue of large replies, so that an unresponsive entity does not block
+        // that queue.
         await kind.Relays.BoundsAsync(key).ConfigureAwait(false);
         await session
             .Pages.TryAnswerAsync(async () =>

@@ -6,21 +6,31 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>The rooms of a connection's hello, until each is streamed or the client is told why not. Thread-safe.</summary>
+/// <summary>
+/// Resumes the rooms that a reconnecting client lists in its hello. It tracks each room until its stream is open or the
+/// client has been sent a rejection. Thread-safe.
+/// </summary>
 internal sealed class SessionResumes(GatewaySession session)
 {
-    /// <summary>A client sends its unanswered commands right after its hello.</summary>
-    private static readonly TimeSpan s_leaveComesWithin = TimeSpan.FromMilliseconds(300);
+    /// <summary>
+    /// How long to wait for a retried leave. A client resends its pending commands right after its hello.
+    /// </summary>
+    private static readonly TimeSpan s_retriedLeaveWait = TimeSpan.FromMilliseconds(300);
 
-    private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_firstRetryDelay = TimeSpan.FromMilliseconds(250);
 
     private readonly Lock _lock = session.Lock;
     private readonly Dictionary<string, ResumedRoom> _rooms = new(StringComparer.Ordinal);
 
-    /// <summary>The rooms that wait at the node's <see cref="ResumeGate"/>; null for none. Changed under the lock.</summary>
+    /// <summary>
+    /// The rooms that wait at the node's <see cref="ResumeGate"/>; null for none. Changed under the lock.
+    /// </summary>
     private volatile HashSet<string>? _waiting;
 
-    /// <summary>A conference does not wait, because it drops a user who stays away.</summary>
+    /// <summary>
+    /// Queues the rooms for resuming. Conferences skip the queue, because they drop a participant who stays
+    /// disconnected.
+    /// </summary>
     public void Begin(IReadOnlyList<ResumedRoom> hello)
     {
         List<string> rooms;
@@ -40,7 +50,9 @@ internal sealed class SessionResumes(GatewaySession session)
         );
     }
 
-    /// <summary>The client shows or uses this room, so it is resumed before those that wait.</summary>
+    /// <summary>
+    /// Resumes a room immediately, ahead of the queue. Call it when the client shows or uses the room.
+    /// </summary>
     public void Hurry(string room)
     {
         if (_waiting is not null)
@@ -53,21 +65,30 @@ internal sealed class SessionResumes(GatewaySession session)
             return _rooms.ContainsKey(room);
     }
 
-    /// <summary>Stops resuming a room that the client has joined or left. Null if it was not being resumed.</summary>
+    /// <summary>
+    /// Stops resuming a room that the client has joined or left, and returns its entry; null if it was not being
+    /// resumed.
+    /// </summary>
     public ResumedRoom? Take(string room)
     {
         lock (_lock)
             return _rooms.Remove(room, out var resumed) ? resumed : null;
     }
 
-    /// <summary>After a join. What the room said before it does not count, so pass the result to <see cref="ResumeAsync"/>.</summary>
+    /// <summary>
+    /// Registers a room again after a join, which invalidates the room's earlier replies. Pass the result to
+    /// <see cref="ResumeAsync"/>.
+    /// </summary>
     public ResumedRoom PutBack(ResumedRoom resumed)
     {
         lock (_lock)
             return _rooms[resumed.Room] = resumed with { Joins = resumed.Joins + 1 };
     }
 
-    /// <summary>False if the client has joined or left the room on this connection since.</summary>
+    /// <summary>
+    /// Marks a resume as finished. Returns false if the client has meanwhile joined or left the room on this
+    /// connection.
+    /// </summary>
     public bool TryFinish(ResumedRoom resumed)
     {
         lock (_lock)
@@ -80,42 +101,47 @@ internal sealed class SessionResumes(GatewaySession session)
             _rooms.Clear();
     }
 
-    /// <summary>Asks until there is an answer, for as long as the connection lasts.</summary>
+    /// <summary>
+    /// Tries to open the room's stream, and retries until there is a definite result or the connection ends.
+    /// </summary>
     public async Task ResumeAsync(ResumedRoom resumed)
     {
         var wasRejected = false;
         var failures = 0;
         while (!session.Closed.IsCancellationRequested && IsCurrent(resumed))
         {
-            var pause = s_leaveComesWithin;
+            var pause = s_retriedLeaveWait;
             try
             {
                 if (await TryOpenAsync(resumed).ConfigureAwait(false) is not { } rejection)
                     return;
 
-                // Perhaps the user is out by a leave whose answer was lost. It comes again, and its answer ends the stream as it should.
+                // The first NotInRoom may be due to a leave whose reply was lost. The client retries that leave, and
+                // its reply ends the stream properly.
                 var isFinal = wasRejected || rejection.Code != nameof(RoomRefusal.NotInRoom);
-                if (isFinal && TryTell(resumed, rejection))
+                if (isFinal && TrySendLeft(resumed, rejection))
                     return;
                 wasRejected = true;
             }
             catch (HostException failure) when (failure.Kind is HostFailure.NotHosted)
             {
-                if (TryTell(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHosted(resumed.Room))))
+                if (TrySendLeft(resumed, new Rejection("NoSuchRoom", SessionCommands.NotHosted(resumed.Room))))
                     return;
             }
             catch (Exception cause)
             {
                 if (cause is not HostException)
                     session.Log.SessionFailed(cause, session.User);
-                pause = s_askAgainAfter * (1 << Math.Min(failures++, 3)); // Whatever fails does so for a while.
+
+                // Back off exponentially, because failures tend to last.
+                pause = s_firstRetryDelay * (1 << Math.Min(failures++, 3));
             }
 
             await Task.Delay(pause, session.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    /// <summary>Does nothing the second time.</summary>
+    /// <summary>Starts resuming a queued room. A second call for the same room does nothing.</summary>
     private Task StartAsync(string room)
     {
         ResumedRoom resumed;
@@ -152,22 +178,27 @@ internal sealed class SessionResumes(GatewaySession session)
             : rejection;
     }
 
-    /// <summary>The user has joined on another device while this one was offline. The stream would go on as if that stay were its own.</summary>
+    /// <summary>
+    /// Returns true if the user joined the conference on another device while this one was offline. Without this check,
+    /// the stream would treat that membership as its own.
+    /// </summary>
     private async Task<bool> WasTakenOverAsync(ResumedRoom resumed, StreamStart start)
     {
         if (!ConferenceKey.Is(resumed.Room) || resumed.After == 0 || resumed.After >= start.Access.Since)
             return false;
-        var standing = await session
+        var status = await session
             .Gateway.Host.OwnStateAsync(session.Names.KeyOf(resumed.Room)!, session.User)
             .ConfigureAwait(false);
-        return standing.Conference?.Find(session.User) is { Device: not 0 and var device }
+        return status.Conference?.Find(session.User) is { Device: not 0 and var device }
             && device != session.SignIn.Device;
     }
 
-    /// <summary>False while a leave is under way.</summary>
-    private bool TryTell(ResumedRoom resumed, Rejection reason)
+    /// <summary>
+    /// Ends a resume by sending <c>left</c> to the client. Returns false, and does nothing, while a leave is pending.
+    /// </summary>
+    private bool TrySendLeft(ResumedRoom resumed, Rejection reason)
     {
-        // In one step: a join that is answered next must be answered after it.
+        // This must be atomic, so that the reply to a later join is sent after this frame.
         lock (_lock)
         {
             if (session.Subscriptions.Stays.LeavesUnderWay(resumed.Room) > 0)

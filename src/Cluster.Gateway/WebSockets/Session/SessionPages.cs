@@ -2,14 +2,17 @@ using ActorCluster.Commands;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads a connection's large answers one at a time, so that a burst of queries does not fill the memory. Thread-safe.</summary>
+/// <summary>
+/// Runs a connection's queries with large replies (pages) one at a time, so that a burst of queries cannot exhaust
+/// memory. Thread-safe.
+/// </summary>
 internal sealed class SessionPages(GatewaySession session)
 {
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _oneAtATime = new(1);
 
     public async Task QueryAsync(ClientFrame.Command command, QueryBinding query, Request request)
     {
-        // Before it takes its turn: a room that does not answer must not hold up the pages of others.
+        // Contact the room before entering the queue, so that an unresponsive room does not block other queries.
         var rejection = request.Validate(session.Caller);
         if (rejection is null && request.Room is { } room)
             rejection = (
@@ -26,11 +29,17 @@ internal sealed class SessionPages(GatewaySession session)
             .ConfigureAwait(false);
     }
 
-    /// <summary>Answers with a page. False if there is none.</summary>
-    /// <remarks>The command counts as unanswered until then, or a client could have any number of pages read for it.</remarks>
+    /// <summary>
+    /// Waits for earlier pages, then reads a page and sends it. Returns false, without a reply, if
+    /// <paramref name="read"/> returns null.
+    /// </summary>
+    /// <remarks>
+    /// The command counts as pending until its reply is queued. Otherwise a client could request an unlimited number of
+    /// pages.
+    /// </remarks>
     public async Task<bool> TryAnswerAsync(Func<Task<byte[]?>> read)
     {
-        await _turn.WaitAsync(session.Closed).ConfigureAwait(false);
+        await _oneAtATime.WaitAsync(session.Closed).ConfigureAwait(false);
         try
         {
             await session.Writer.UntilRoomyAsync().ConfigureAwait(false);
@@ -43,7 +52,7 @@ internal sealed class SessionPages(GatewaySession session)
         }
         finally
         {
-            _turn.Release();
+            _oneAtATime.Release();
         }
     }
 }

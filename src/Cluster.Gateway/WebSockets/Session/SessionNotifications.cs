@@ -3,44 +3,54 @@ using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>A connection's part in what is not stored: typing and presence. Thread-safe.</summary>
+/// <summary>
+/// Handles a connection's transient notifications: typing, presence and profile changes. Thread-safe.
+/// </summary>
 internal sealed class SessionNotifications(GatewaySession session) : IPresenceListener
 {
-    /// <summary>A room's subscribers are not told more often that the same user types.</summary>
+    /// <summary>The minimum interval between two typing notifications of this connection in one room.</summary>
     private static readonly TimeSpan s_typingEvery = TimeSpan.FromSeconds(2);
 
-    /// <summary>Under the session's lock.</summary>
+    /// <summary>The time of the last typing notification, by room key. Guarded by the session's lock.</summary>
     private Dictionary<string, TimeSpan>? _typedAt;
 
-    /// <summary>The key of the one room whose typing the client shows; empty for none, and null for all.</summary>
+    /// <summary>
+    /// The key of the only room whose typing notifications the client wants; empty for none, and null for all rooms.
+    /// </summary>
     private volatile string? _focus;
 
-    /// <summary>Created by the first query for profiles.</summary>
-    private DescribedUsers? _described;
+    /// <summary>The users whose profiles the client has requested; null before the first such query.</summary>
+    private DescribedUsers? _requestedProfiles;
 
-    /// <summary>Called before the profiles are read, so that no change falls in between. A guest may not learn who exists.</summary>
+    /// <summary>
+    /// Registers for changes of these users' profiles. Call it before reading the profiles, so that no change is
+    /// missed. It does nothing for guests, who must not learn which users exist.
+    /// </summary>
     public void NoteDescribed(IReadOnlyList<string> users)
     {
         if (session.Caller.Guest is null)
-            LazyInitializer.EnsureInitialized(ref _described, () => new()).Add(users);
+            LazyInitializer.EnsureInitialized(ref _requestedProfiles, () => new()).Add(users);
     }
 
     public void ProfilesChanged(IReadOnlySet<string> users)
     {
-        if (Volatile.Read(ref _described)?.Take(users) is [_, ..] known)
-            session.Writer.Send(ServerFrames.Profiles(known));
+        if (Volatile.Read(ref _requestedProfiles)?.Take(users) is [_, ..] changed)
+            session.Writer.Send(ServerFrames.Profiles(changed));
     }
 
     public bool ShowsTypingIn(string key) => _focus is not { } focus || focus == key;
 
-    /// <summary>It only keeps frames back, so nobody's permission is needed.</summary>
+    /// <summary>Handles <c>focus</c>. It needs no authorization, because it only suppresses frames.</summary>
     public Task<byte[]> FocusAsync(ClientFrame.Command command, string? key)
     {
         _focus = key ?? "";
         return Task.FromResult(ServerFrames.Ok(command.Id));
     }
 
-    /// <summary>A <c>typing</c> that comes too soon is dropped, but gets the same answer as one that is passed on.</summary>
+    /// <summary>
+    /// Handles <c>typing</c>. A notification that comes too soon is dropped, but gets the same reply as one that is
+    /// forwarded.
+    /// </summary>
     public async Task<byte[]> TypeAsync(ClientFrame.Command command, string key)
     {
         var request = new TypingRequest(key);
@@ -56,16 +66,18 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
         return ServerFrames.Error(command.Id, rejection);
     }
 
-    /// <summary>Answers first, so that what is known of the users follows the answer.</summary>
+    /// <summary>
+    /// Handles <c>watch</c>. It replies first, so that the users' current presence arrives after the reply.
+    /// </summary>
     public Task WatchAsync(ClientFrame.Command command)
     {
-        session.Commands.Answer(ServerFrames.Ok(command.Id, w => UserFrames.WriteUnknown(w, command.Unknown)));
+        session.Commands.Answer(ServerFrames.Ok(command.Id, json => UserFrames.WriteUnknown(json, command.Unknown)));
         session.Gateway.Host.Presence.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
         return Task.CompletedTask;
     }
 
-    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> people) =>
-        session.Writer.Send(ServerFrames.Presence(people));
+    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> presences) =>
+        session.Writer.Send(ServerFrames.Presence(presences));
 
     private bool TryNoteTyping(string key)
     {

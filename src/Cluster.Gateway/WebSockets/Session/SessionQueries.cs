@@ -5,10 +5,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Answers the commands of a connection that are unordered, and that a client may repeat without harm.</summary>
+/// <summary>Executes the commands of a connection that are unordered, and that a client can safely retry.</summary>
 internal static class SessionQueries
 {
-    /// <summary>Has answered unless it throws.</summary>
+    /// <summary>Executes a command and sends its reply. If this method throws, no reply was sent.</summary>
     public static Task AnswerAsync(
         GatewaySession session,
         ClientFrame.Command command,
@@ -36,8 +36,8 @@ internal static class SessionQueries
             },
         };
 
-    private static async Task SendAsync(GatewaySession session, Task<byte[]> answer) =>
-        session.Commands.Answer(await answer.ConfigureAwait(false));
+    private static async Task SendAsync(GatewaySession session, Task<byte[]> reply) =>
+        session.Commands.Answer(await reply.ConfigureAwait(false));
 
     private static Task<byte[]> QueryAsync(
         GatewaySession session,
@@ -48,8 +48,8 @@ internal static class SessionQueries
     {
         if (request is ReadUpToRequest read)
             request = read with { Origin = session };
-        if (request is UsersRequest asked && asked.Validate(session.Caller) is null)
-            session.Notifications.NoteDescribed(asked.Ids);
+        if (request is UsersRequest usersRequest && usersRequest.Validate(session.Caller) is null)
+            session.Notifications.NoteDescribed(usersRequest.Ids);
         return query.AnswerAsync(request, new QueryContext(session.Gateway.Dispatcher, session.Caller, command));
     }
 
@@ -60,11 +60,13 @@ internal static class SessionQueries
         var request = new UploadRequest(key, command.Fields.Name, command.Fields.Bytes, files.BytesMax);
         var (name, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
         return rejection is null
-            ? UrlOf(session, command, files.Issue(new FilePass(session.User, key, name, request.Bytes)))
+            ? EncodeUrlReply(session, command, files.Issue(new FilePass(session.User, key, name, request.Bytes)))
             : ServerFrames.Error(command.Id, rejection);
     }
 
-    /// <summary>A user who is no member is not told whether the file exists.</summary>
+    /// <summary>
+    /// Returns the reply with a file's download URL. A user who is not a member cannot tell whether the file exists.
+    /// </summary>
     private static async Task<byte[]> FileAsync(GatewaySession session, ClientFrame.Command command, string key)
     {
         var (access, rejection) = await session.DispatchAsync(new AccessRequest(key)).ConfigureAwait(false);
@@ -73,10 +75,10 @@ internal static class SessionQueries
         return
             session.Gateway.Files is { } files
             && await files.FindAsync(access, key, command.Fields.File).ConfigureAwait(false) is { } file
-            ? UrlOf(session, command, files.Issue(new FilePass(session.User, key, file.Id)))
+            ? EncodeUrlReply(session, command, files.Issue(new FilePass(session.User, key, file.Id)))
             : ServerFrames.Error(command.Id, Rejections.Of(RoomRefusal.NoSuchFile, command.Room!));
     }
 
-    private static byte[] UrlOf(GatewaySession session, ClientFrame.Command command, string pass) =>
-        ServerFrames.Ok(command.Id, w => w.WriteString("url", session.FilesAt + pass));
+    private static byte[] EncodeUrlReply(GatewaySession session, ClientFrame.Command command, string token) =>
+        ServerFrames.Ok(command.Id, json => json.WriteString("url", session.FilesAt + token));
 }

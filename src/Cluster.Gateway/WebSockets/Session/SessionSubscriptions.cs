@@ -4,11 +4,18 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Which rooms a connection streams, and where the answers to its joins and leaves belong in those streams. Thread-safe.</summary>
-/// <remarks>Rooms are named as the client calls them. A stream ends under the session's lock, and is closed outside of it.</remarks>
+/// <summary>
+/// Tracks the rooms that a connection streams, and sends the replies to its joins and leaves at the right position in
+/// each stream. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Rooms are identified by the client's address for them. A stream is marked as ended under the session's lock, and
+/// closed outside of it.
+/// </remarks>
 internal sealed class SessionSubscriptions(GatewaySession session)
 {
-    private static readonly TimeSpan s_leaveShownWithin = TimeSpan.FromSeconds(4);
+    /// <summary>How long a stream may stall before a pending leave is replied to without the remaining items.</summary>
+    private static readonly TimeSpan s_stallTimeout = TimeSpan.FromSeconds(4);
 
     private static readonly Rejection s_tooMany = new(
         "TooManyRooms",
@@ -19,14 +26,17 @@ internal sealed class SessionSubscriptions(GatewaySession session)
     private readonly SessionWriter _writer = session.Writer;
     private readonly Dictionary<string, RoomCursor> _rooms = new(StringComparer.Ordinal);
 
-    /// <summary>Set each time the writer has left a stream that waits for time, so that most ticks need not look at any.</summary>
-    private volatile bool _mayWaitForTime;
+    /// <summary>
+    /// Set whenever the writer leaves a stream with a pending digest or leave, so that most ticks need not check any
+    /// stream.
+    /// </summary>
+    private volatile bool _mayHaveTimedWork;
 
     public StayOrder Stays { get; } = new(session.Lock);
 
     public SessionResumes Resumes { get; } = new(session);
 
-    /// <summary>The room is streamed, or is being resumed.</summary>
+    /// <summary>Returns true if the room is streamed or is being resumed.</summary>
     public bool Has(string room)
     {
         lock (_lock)
@@ -46,10 +56,14 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             return cursor.HasEnded || cursor.HasLeft ? null : cursor.RelayOfMember;
     }
 
-    /// <summary>A create or join has succeeded.</summary>
-    /// <param name="room">The room.</param>
-    /// <param name="start">Its access is no member's if an old join was retried.</param>
-    /// <param name="ok">The answer.</param>
+    /// <summary>
+    /// Handles a successful create or join: sends the reply, and opens the room's stream if necessary.
+    /// </summary>
+    /// <param name="room">The room's address.</param>
+    /// <param name="start">
+    /// The start of the stream. Its access is that of a non-member if an old join was retried.
+    /// </param>
+    /// <param name="ok">The encoded reply.</param>
     public void Joined(string room, StreamStart start, byte[] ok)
     {
         var access = start.Access;
@@ -62,22 +76,24 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         }
 
         RoomCursor? cursor;
-        ResumedRoom? again = null;
+        ResumedRoom? resumeAgain = null;
         lock (_lock)
         {
             if (_rooms.TryGetValue(room, out cursor))
             {
-                // The membership that is streamed has ended, by others or on another connection, and the stream has yet to get there.
+                // The streamed membership was ended by another user or on another connection, and the stream has not
+                // reached that point yet.
                 if (cursor.Turns.Count == 0 && access.Since > cursor.Access.Since)
                     cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: false, access.Since - 1, Ok: null, session.Now));
 
-                // After a leave whose end is still being streamed, the join is answered when that is done.
+                // If the stream has not reached an earlier leave yet, the reply to the join waits for it.
                 if (cursor.Turns.Count > 0)
                     cursor.Turns.Enqueue(new RoomCursor.Turn(IsJoin: true, access.Since, ok, session.Now, access));
             }
             else if (Resumes.Take(room) is { } resumed && resumed.After >= start.After)
             {
-                again = Resumes.PutBack(resumed); // The cursor is the client's, so the room must confirm it.
+                // The cursor comes from the client, so the room must confirm it.
+                resumeAgain = Resumes.PutBack(resumed);
             }
 
             if (cursor is { Turns.Count: > 0 })
@@ -86,29 +102,32 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 _writer.Send(ok);
         }
 
-        if (again is { } claimed)
-            _ = Resumes.ResumeAsync(claimed);
+        if (resumeAgain is { } unconfirmed)
+            _ = Resumes.ResumeAsync(unconfirmed);
         else if (cursor is null)
             Open(room, start);
     }
 
-    /// <summary>A leave has succeeded.</summary>
-    /// <param name="room">The room.</param>
-    /// <param name="seq">Of the leave.</param>
-    /// <param name="former">What the user could read before it, if the room was still being resumed.</param>
-    /// <param name="ok">The answer.</param>
-    public void Left(string room, long seq, StreamStart former, byte[] ok)
+    /// <summary>Handles a successful leave. The reply is sent when the room's stream has reached the leave.</summary>
+    /// <param name="room">The room's address.</param>
+    /// <param name="seq">The sequence number of the leave.</param>
+    /// <param name="beforeLeave">
+    /// The events that the user could read before the leave, if the room was still being resumed.
+    /// </param>
+    /// <param name="ok">The encoded reply.</param>
+    public void Left(string room, long seq, StreamStart beforeLeave, byte[] ok)
     {
-        // It was sent again after a reconnect. What came before it was still the user's to see, and the hello says from where.
+        // The leave was retried after a reconnect. The user may still see the items between the hello's cursor and the
+        // leave.
         if (Resumes.Take(room) is { After: > 0 } resumed && resumed.After < seq && Find(room) is null)
         {
-            if (!former.Access.IsMember)
+            if (!beforeLeave.Access.IsMember)
             {
                 _writer.Send(ServerFrames.Cut(ok));
                 return;
             }
 
-            Open(room, former with { After = resumed.After });
+            Open(room, beforeLeave with { After = resumed.After });
         }
 
         RoomCursor? cursor;
@@ -124,16 +143,16 @@ internal sealed class SessionSubscriptions(GatewaySession session)
             _writer.MarkDirty(cursor);
     }
 
-    /// <summary>A create, join or leave had no effect, or an unknown one.</summary>
-    public void Failed(string room, Stay stay, byte[] error)
+    /// <summary>Handles a create, join or leave that had no effect, or whose outcome is unknown.</summary>
+    public void Failed(string room, Stay pending, byte[] error)
     {
         _writer.Send(error);
-        if (!stay.IsLeave)
+        if (!pending.IsLeave)
             return;
         RoomCursor? cursor;
         lock (_lock)
         {
-            // If the stream stands at the user's leave already, nothing else will end it.
+            // If the stream has already reached the user's leave, nothing else will end it.
             if (
                 !_rooms.TryGetValue(room, out cursor)
                 || !cursor.HasLeft
@@ -141,18 +160,18 @@ internal sealed class SessionSubscriptions(GatewaySession session)
                 || Stays.LeavesUnderWay(room) > 1
             )
                 return;
-            EndAndTell(cursor, cursor.ReasonOf(null));
+            SendLeftAndEnd(cursor, cursor.ReasonOf(null));
         }
 
         cursor.Close();
     }
 
-    /// <summary>Begins a stream, unless the room has one, which goes on where it is.</summary>
-    /// <param name="room">The room.</param>
-    /// <param name="start">Where it begins.</param>
+    /// <summary>Opens a room's stream. If the room already has one, that stream continues from its cursor.</summary>
+    /// <param name="room">The room's address.</param>
+    /// <param name="start">The start of the stream.</param>
     /// <param name="resumed">
-    /// Only if this room of the hello is still to be resumed. The client's leave and join may have been executed since the room
-    /// answered, and a stream from the hello's cursor would show that leave as its end.
+    /// If given, the stream opens only if this entry of the hello is still to be resumed. The client may have left and
+    /// rejoined since the room replied, and a stream from the hello's cursor would then end at that leave.
     /// </param>
     public void Open(string room, StreamStart start, ResumedRoom? resumed = null)
     {
@@ -179,71 +198,78 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         cursor.Open();
     }
 
-    /// <summary>Ends a stream where it is. The joins and leaves that wait in it are answered first.</summary>
+    /// <summary>
+    /// Ends a stream at its current position, after sending the replies to its pending joins and leaves.
+    /// </summary>
     public void Revoke(RoomCursor cursor, Rejection reason)
     {
         lock (_lock)
         {
             if (cursor.HasEnded)
                 return;
-            while (cursor.Turns.TryDequeue(out var turn))
+            while (cursor.Turns.TryDequeue(out var transition))
             {
-                if (turn.Ok is { } ok)
-                    _writer.Send(turn.IsJoin ? ok : ServerFrames.Cut(ok));
+                if (transition.Ok is { } ok)
+                    _writer.Send(transition.IsJoin ? ok : ServerFrames.Cut(ok));
             }
 
-            EndAndTell(cursor, reason);
+            SendLeftAndEnd(cursor, reason);
         }
     }
 
-    /// <summary>The stream shows the user's own leave, and nothing after it. If this connection did not ask for it, the client is told.</summary>
+    /// <summary>
+    /// Records that the stream has reached the end of the user's membership. If this connection did not request the
+    /// leave, the client is sent <c>left</c>.
+    /// </summary>
     public void OwnLeaveShown(RoomCursor cursor, RoomEvent leave)
     {
         lock (_lock)
         {
             cursor.HasLeft = true;
             if (cursor.HasEnded || cursor.Turns.Count > 0 || Stays.LeavesUnderWay(cursor.Room) > 0)
-                return; // The leave's answer is the end.
-            EndAndTell(cursor, cursor.ReasonOf(leave));
+                return; // The reply to the leave will end the stream.
+            SendLeftAndEnd(cursor, cursor.ReasonOf(leave));
         }
 
         cursor.Close();
     }
 
-    /// <summary>Answers a leave when the stream has reached it, which ends the stream. A join after it begins the stream again.</summary>
+    /// <summary>
+    /// Replies to the pending leaves that the stream has reached. A leave ends the stream, and a join after it restarts
+    /// the stream.
+    /// </summary>
     public void TakeTurns(RoomCursor cursor)
     {
-        var isAgain = false;
+        var hasRestarted = false;
         bool hasEnded;
         lock (_lock)
         {
             if (cursor.WaitsForTime)
-                _mayWaitForTime = true;
+                _mayHaveTimedWork = true;
             if (cursor.HasEnded || cursor.Turns.Count == 0)
                 return;
-            while (cursor.Turns.TryPeek(out var turn))
+            while (cursor.Turns.TryPeek(out var transition))
             {
-                // A slow client gets all of it, however long that takes. A stream that stands still is cut off, and the answer says so.
-                var isCut = !turn.IsJoin && !cursor.HasLeft && cursor.After < turn.Seq;
-                if (
-                    isCut
-                    && session.Now - (turn.Since > cursor.SentAt ? turn.Since : cursor.SentAt) < s_leaveShownWithin
-                )
+                // A slow client gets all items, however long that takes. A stalled stream is cut off, and the reply has
+                // the cut flag.
+                var isCut = !transition.IsJoin && !cursor.HasLeft && cursor.After < transition.Seq;
+                var lastProgressAt = transition.Since > cursor.SentAt ? transition.Since : cursor.SentAt;
+                if (isCut && session.Now - lastProgressAt < s_stallTimeout)
                     break;
                 cursor.Turns.Dequeue();
-                if (turn.Ok is { } ok)
+                if (transition.Ok is { } ok)
                     _writer.Send(isCut ? ServerFrames.Cut(ok) : ok);
-                cursor.HasLeft = !turn.IsJoin;
-                if (!turn.IsJoin)
+                cursor.HasLeft = !transition.IsJoin;
+                if (!transition.IsJoin)
                     continue;
-                cursor.After = turn.Seq;
-                cursor.Access = turn.Access;
+                cursor.After = transition.Seq;
+                cursor.Access = transition.Access;
                 cursor.HeldSince = null;
                 cursor.TakeHeld();
-                isAgain = true;
+                hasRestarted = true;
             }
 
-            // In one step with the last turn, or a join or leave that is answered next would take its turn in a stream that ends.
+            // End the stream under the same lock, or the next join or leave could be queued in a stream that is ending.
             hasEnded = cursor.HasLeft;
             if (hasEnded)
                 End(cursor);
@@ -251,18 +277,20 @@ internal sealed class SessionSubscriptions(GatewaySession session)
 
         if (hasEnded)
             cursor.Close();
-        else if (isAgain)
+        else if (hasRestarted)
             _writer.MarkDirty(cursor);
     }
 
-    /// <summary>Looks again at streams that wait for time: a run of joins that may still grow, a leave that is not shown yet.</summary>
+    /// <summary>
+    /// Wakes the writer for the streams that have a pending digest or leave, whose delay may have elapsed.
+    /// </summary>
     public void LookAtHeld()
     {
-        if (!_mayWaitForTime)
+        if (!_mayHaveTimedWork)
             return;
         lock (_lock)
         {
-            _mayWaitForTime = false;
+            _mayHaveTimedWork = false;
             foreach (var (_, cursor) in _rooms)
             {
                 if (cursor.WaitsForTime)
@@ -290,8 +318,11 @@ internal sealed class SessionSubscriptions(GatewaySession session)
         _rooms.Remove(cursor.Room);
     }
 
-    /// <summary>In one step: a leave that is answered next would wait for a stream that has ended, and a join would be answered first.</summary>
-    private void EndAndTell(RoomCursor cursor, Rejection reason)
+    /// <summary>
+    /// Sends <c>left</c> and ends the stream. The caller holds the lock for both, or a later leave would wait for an
+    /// ended stream, and the reply to a later join could overtake this frame.
+    /// </summary>
+    private void SendLeftAndEnd(RoomCursor cursor, Rejection reason)
     {
         _writer.Send(ServerFrames.Left(cursor.Room, reason));
         End(cursor);

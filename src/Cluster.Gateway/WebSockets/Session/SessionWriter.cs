@@ -3,43 +3,53 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Sends a connection's frames: answers first, then the rooms, each from its cursor. Thread-safe.</summary>
-/// <remarks>The pump is the loop that sends. At most one runs, and none while there is nothing to send.</remarks>
+/// <summary>
+/// Sends a connection's frames: first the queued replies and notifications, then the items of each room from its
+/// cursor. Thread-safe.
+/// </summary>
+/// <remarks>
+/// The <i>pump</i> is the send loop. At most one pump runs at a time, and none while there is nothing to send.
+/// </remarks>
 internal sealed class SessionWriter(GatewaySession session, WebSocket socket, CancellationTokenSource closed)
     : IThreadPoolWorkItem
 {
+    // The states of the pump. In the last one, work has arrived while it was running, so it must check again before it
+    // stops.
     private const int Idle = 0;
     private const int Running = 1;
-    private const int RunningAndToLookAgain = 2;
+    private const int RunningWithNewWork = 2;
 
     private readonly Lock _lock = session.Lock;
-    private readonly Queue<byte[]> _answers = new();
-    private readonly Queue<RoomCursor> _dirty = new();
+    private readonly Queue<byte[]> _queuedFrames = new();
+    private readonly Queue<RoomCursor> _dirtyCursors = new();
     private readonly TaskCompletionSource _drained = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private StreamFramer? _framer;
-    private TaskCompletionSource? _roomy;
+    private TaskCompletionSource? _capacityAvailable;
     private volatile bool _isClosing;
-    private int _answerBytes;
-    private int _pump;
+    private int _queuedBytes;
+    private int _pumpState;
     private long _sendingSince = long.MaxValue; // In ticks, since a TimeSpan cannot be written atomically.
     private TimeSpan _fullSince = TimeSpan.MaxValue;
 
-    private enum Sent
+    private enum SendResult
     {
         Something,
         Nothing,
 
-        /// <summary>Everything, and the session is to close.</summary>
+        /// <summary>All frames are sent, and the connection must be closed.</summary>
         Last,
     }
 
-    /// <summary>No further frame is queued, and none is read.</summary>
+    /// <summary>True once the connection is closing. No further frame is queued or read.</summary>
     public bool IsClosing => _isClosing;
 
     /// <summary>Completes when the last frame is sent, or the connection has broken.</summary>
     public Task Drained => _drained.Task;
 
-    /// <summary>Queues a frame. While more than <see cref="GatewayLimits.UnsentBytes"/> wait, nothing is read from the client.</summary>
+    /// <summary>
+    /// Queues a frame. While more than <see cref="GatewayLimits.UnsentBytes"/> are queued, nothing is read from the
+    /// client.
+    /// </summary>
     public void Send(byte[] frame)
     {
         lock (_lock)
@@ -52,7 +62,10 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         Wake();
     }
 
-    /// <summary>Queues the last frame, <paramref name="atOnce"/> in place of all that wait.</summary>
+    /// <summary>
+    /// Queues the last frame and starts closing. If <paramref name="atOnce"/> is true, the frames that are already
+    /// queued are dropped.
+    /// </summary>
     public void Finish(byte[] last, bool atOnce = false)
     {
         lock (_lock)
@@ -61,8 +74,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                 return;
             if (atOnce)
             {
-                _answers.Clear();
-                _answerBytes = 0;
+                _queuedFrames.Clear();
+                _queuedBytes = 0;
             }
 
             Queue(last);
@@ -72,7 +85,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         Wake();
     }
 
-    /// <summary>Sends what waits, and closes.</summary>
+    /// <summary>Sends the queued frames, and then closes the connection.</summary>
     public void Close()
     {
         lock (_lock)
@@ -80,37 +93,42 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         Wake();
     }
 
-    /// <summary>A room has new items. Sends them on this thread, if no other one is sending.</summary>
-    public void LookAt(RoomCursor cursor, RoomRelay relay)
+    /// <summary>Sends a room's new items, on the calling thread unless the pump is already running.</summary>
+    public void LookAt(RoomCursor cursor, RoomRelay fanout)
     {
         if (cursor.IsDirty)
-            return; // The pump has not begun to look.
-        if (Interlocked.CompareExchange(ref _pump, Running, Idle) == Idle)
-            SendShared(cursor, relay);
+            return; // The subscription is still queued, so the pump will see the new items.
+        if (Interlocked.CompareExchange(ref _pumpState, Running, Idle) == Idle)
+            SendShared(cursor, fanout);
         else if (Enqueue(cursor) && MustStartPump())
             _ = PumpAsync(ValueTask.CompletedTask);
     }
 
-    /// <summary>Has the pump look at a subscription, on another thread.</summary>
+    /// <summary>Queues a subscription for the pump, which checks it on another thread.</summary>
     public void MarkDirty(RoomCursor cursor)
     {
         if (Enqueue(cursor))
             Wake();
     }
 
-    /// <summary>Waits while the client takes its answers more slowly than it asks.</summary>
+    /// <summary>
+    /// Waits until the send queue has capacity. This applies backpressure to a client that requests faster than it
+    /// reads.
+    /// </summary>
     public Task UntilRoomyAsync()
     {
         lock (_lock)
         {
-            if (_isClosing || _answerBytes <= GatewayLimits.UnsentBytes)
+            if (_isClosing || _queuedBytes <= GatewayLimits.UnsentBytes)
                 return Task.CompletedTask;
-            _roomy ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return _roomy.Task.WaitAsync(closed.Token);
+            _capacityAvailable ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _capacityAvailable.Task.WaitAsync(closed.Token);
         }
     }
 
-    /// <summary>One frame has waited for too long, or too many have.</summary>
+    /// <summary>
+    /// Returns true if one send has been blocked, or the queue has been full, for longer than the send timeout.
+    /// </summary>
     public bool IsTooSlow(TimeSpan now)
     {
         var limit = GatewayLimits.UnsentFor;
@@ -120,19 +138,22 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     void IThreadPoolWorkItem.Execute() => _ = PumpAsync(ValueTask.CompletedTask);
 
-    /// <summary>The fast path: sends the frames that another session has made of the same items, without this session's lock.</summary>
-    private void SendShared(RoomCursor cursor, RoomRelay relay)
+    /// <summary>
+    /// The fast path: sends frames that another session has already encoded for the same items, without taking this
+    /// session's lock.
+    /// </summary>
+    private void SendShared(RoomCursor cursor, RoomRelay fanout)
     {
         try
         {
-            // If the pump was told to look again, an answer goes first.
+            // Stop if other work has arrived for the pump, because a queued reply must be sent first.
             while (
-                relay.Frame is { } frame
+                fanout.Frame is { } frame
                 && cursor.IsPlain
                 && frame.After == cursor.After
                 && frame.Address == cursor.Room
                 && !_isClosing
-                && Volatile.Read(ref _pump) == Running
+                && Volatile.Read(ref _pumpState) == Running
             )
             {
                 cursor.After = frame.Last;
@@ -143,7 +164,7 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
                     return;
                 }
 
-                sending.GetAwaiter().GetResult(); // It does not wait, but returns a pooled source.
+                sending.GetAwaiter().GetResult(); // This does not block. It returns the ValueTask's source to its pool.
             }
         }
         catch (Exception cause)
@@ -154,8 +175,8 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
         if (
             cursor.IsPlain
-            && cursor.After >= relay.Newest
-            && Interlocked.CompareExchange(ref _pump, Idle, Running) == Running
+            && cursor.After >= fanout.Newest
+            && Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running
         )
             return;
         Enqueue(cursor);
@@ -164,13 +185,13 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
 
     private void Queue(byte[] frame)
     {
-        _answers.Enqueue(frame);
-        _answerBytes += frame.Length;
-        if (_answerBytes > GatewayLimits.UnsentBytes && _fullSince == TimeSpan.MaxValue)
+        _queuedFrames.Enqueue(frame);
+        _queuedBytes += frame.Length;
+        if (_queuedBytes > GatewayLimits.UnsentBytes && _fullSince == TimeSpan.MaxValue)
             _fullSince = session.Now;
     }
 
-    /// <summary>False if it waits already, or has ended.</summary>
+    /// <summary>Adds a subscription to the pump's queue. Returns false if it is already queued or has ended.</summary>
     private bool Enqueue(RoomCursor cursor)
     {
         lock (_lock)
@@ -178,61 +199,66 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
             if (cursor.IsDirty || cursor.HasEnded)
                 return false;
             cursor.IsDirty = true;
-            _dirty.Enqueue(cursor);
+            _dirtyCursors.Enqueue(cursor);
             return true;
         }
     }
 
     private void Wake()
     {
-        // The thread's own queue gives a sixth more deliveries than the global one.
+        // The thread's local queue delivers about a sixth more messages than the global queue.
         if (MustStartPump())
             ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
-    /// <summary>True if the caller is to start the pump; else the pump looks again by itself.</summary>
+    /// <summary>
+    /// Returns true if the caller must start the pump. Otherwise the running pump is flagged to check for work again.
+    /// </summary>
     private bool MustStartPump()
     {
         while (true)
         {
-            switch (Interlocked.CompareExchange(ref _pump, Running, Idle))
+            switch (Interlocked.CompareExchange(ref _pumpState, Running, Idle))
             {
                 case Idle:
                     return true;
-                case RunningAndToLookAgain:
+                case RunningWithNewWork:
                     return false;
                 default:
-                    if (Interlocked.CompareExchange(ref _pump, RunningAndToLookAgain, Running) == Running)
+                    if (Interlocked.CompareExchange(ref _pumpState, RunningWithNewWork, Running) == Running)
                         return false;
-                    break; // It has just ended, or was told by another thread.
+                    break; // The pump has just stopped, or another thread has flagged it.
             }
         }
     }
 
-    /// <param name="before">What is being sent already.</param>
-    /// <param name="of">The subscription that it belongs to.</param>
-    private async Task PumpAsync(ValueTask before, RoomCursor? of = null)
+    /// <summary>Sends frames until there is no more work or the connection closes.</summary>
+    /// <param name="pendingSend">A send that is already in progress, and that must complete first.</param>
+    /// <param name="pendingCursor">The subscription that this send belongs to, if any.</param>
+    private async Task PumpAsync(ValueTask pendingSend, RoomCursor? pendingCursor = null)
     {
         try
         {
-            await before.ConfigureAwait(false);
-            of?.SentAt = session.Now;
+            await pendingSend.ConfigureAwait(false);
+            pendingCursor?.SentAt = session.Now;
             while (true)
             {
                 switch (await SendNextAsync().ConfigureAwait(false))
                 {
-                    case Sent.Last:
+                    case SendResult.Last:
                         if (socket.State is WebSocketState.Open or WebSocketState.CloseReceived)
                             await socket
                                 .CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, closed.Token)
                                 .ConfigureAwait(false);
                         _drained.TrySetResult();
-                        closed.CancelAfter(2 * GatewaySession.CloseWithin); // A client may never close its side.
+
+                        // Limit the wait, because a client might never close its side.
+                        closed.CancelAfter(2 * GatewaySession.CloseWithin);
                         return;
-                    case Sent.Nothing:
-                        if (Interlocked.CompareExchange(ref _pump, Idle, Running) == Running)
+                    case SendResult.Nothing:
+                        if (Interlocked.CompareExchange(ref _pumpState, Idle, Running) == Running)
                             return;
-                        Interlocked.Exchange(ref _pump, Running);
+                        Interlocked.Exchange(ref _pumpState, Running);
                         break;
                 }
             }
@@ -252,50 +278,51 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         lock (_lock)
         {
             _isClosing = true;
-            _answers.Clear();
+            _queuedFrames.Clear();
         }
 
-        socket.Abort(); // Ends the reader, after which the session cleans up.
+        socket.Abort(); // This ends the reader, after which the session cleans up.
         _drained.TrySetResult();
         return closed.CancelAsync();
     }
 
-    private async ValueTask<Sent> SendNextAsync()
+    private async ValueTask<SendResult> SendNextAsync()
     {
-        byte[]? answer;
+        byte[]? queuedFrame;
         RoomCursor? cursor = null;
-        TaskCompletionSource? roomy = null;
+        TaskCompletionSource? capacityAvailable = null;
         lock (_lock)
         {
-            if (_answers.TryDequeue(out answer))
+            if (_queuedFrames.TryDequeue(out queuedFrame))
             {
-                _answerBytes -= answer.Length;
-                if (_answerBytes <= GatewayLimits.UnsentBytes / 2)
+                _queuedBytes -= queuedFrame.Length;
+                if (_queuedBytes <= GatewayLimits.UnsentBytes / 2)
                 {
                     _fullSince = TimeSpan.MaxValue;
-                    roomy = _roomy;
-                    _roomy = null;
+                    capacityAvailable = _capacityAvailable;
+                    _capacityAvailable = null;
                 }
             }
             else if (_isClosing)
             {
-                return Sent.Last; // Seen in the same step as the empty queue: a last frame queued between two looks would be lost.
+                // Check this under the same lock as the empty queue, or a last frame could be lost.
+                return SendResult.Last;
             }
-            else if (_dirty.TryDequeue(out cursor))
+            else if (_dirtyCursors.TryDequeue(out cursor))
             {
                 cursor.IsDirty = false;
             }
         }
 
-        roomy?.TrySetResult();
-        if (answer is not null)
+        capacityAvailable?.TrySetResult();
+        if (queuedFrame is not null)
         {
-            await WriteAsync(answer).ConfigureAwait(false);
-            return Sent.Something;
+            await WriteAsync(queuedFrame).ConfigureAwait(false);
+            return SendResult.Something;
         }
 
         if (cursor is null)
-            return Sent.Nothing;
+            return SendResult.Nothing;
         _framer ??= new StreamFramer(session);
         if (await _framer.FillAsync(cursor).ConfigureAwait(false))
         {
@@ -318,17 +345,19 @@ internal sealed class SessionWriter(GatewaySession session, WebSocket socket, Ca
         }
 
         session.Subscriptions.TakeTurns(cursor);
-        return Sent.Something;
+        return SendResult.Something;
     }
 
     private ValueTask WriteAsync(ReadOnlyMemory<byte> frame)
     {
-        // With a token, each send takes the socket's slow path.
+        // Pass no cancellation token, which would force the socket's slow path on each send.
         var sending = socket.SendAsync(frame, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
-        return sending.IsCompleted ? sending : UntilSentAsync(sending); // Usually at once, and then no clock is read.
+
+        // Most sends complete synchronously, and then no clock is read.
+        return sending.IsCompleted ? sending : AwaitSlowSendAsync(sending);
     }
 
-    private async ValueTask UntilSentAsync(ValueTask sending)
+    private async ValueTask AwaitSlowSendAsync(ValueTask sending)
     {
         Volatile.Write(ref _sendingSince, session.Now.Ticks);
         using (closed.Token.Register(socket.Abort))

@@ -2,26 +2,33 @@ using System.Net.WebSockets;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Reads a connection's frames, one after another, and hands its commands on.</summary>
+/// <summary>
+/// Reads a connection's frames one at a time, and passes its commands to <see cref="SessionCommands"/>.
+/// </summary>
 internal sealed class SessionReader(GatewaySession session, WebSocket socket)
 {
     private int _badFrames;
 
-    /// <summary>Null if the client closes, or if its first frame is rejected, which closes the connection.</summary>
+    /// <summary>
+    /// Reads the hello frame. Returns null if the client closes, or if the frame is rejected, which closes the
+    /// connection.
+    /// </summary>
     public async Task<ClientFrame.Hello?> ReadHelloAsync()
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(session.Closed);
-        limit.CancelAfter(GatewayLimits.HelloWithin);
-        var received = await FrameReader.ReadAsync(socket, GatewayLimits.HelloBytes, limit.Token).ConfigureAwait(false);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(session.Closed);
+        timeout.CancelAfter(GatewayLimits.HelloWithin);
+        var received = await FrameReader
+            .ReadAsync(socket, GatewayLimits.HelloBytes, timeout.Token)
+            .ConfigureAwait(false);
         if (Parse(received, GatewayLimits.HelloBytes) is not { } frame)
             return null;
-        if (FaultOfHello(frame) is not var (code, message))
+        if (ValidateHello(frame) is not var (code, message))
             return (ClientFrame.Hello)frame;
-        Refuse(code, message);
+        CloseWithError(code, message);
         return null;
     }
 
-    /// <summary>Returns when either side closes.</summary>
+    /// <summary>Reads and starts commands until either side closes the connection.</summary>
     public async Task ReadCommandsAsync()
     {
         var writer = session.Writer;
@@ -37,15 +44,16 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                 case null:
                 case not null when writer.IsClosing:
                     return;
-                case ClientFrame.Command asked when session.UnlessForGuest(asked.Name, asked.Room) is { } rejection:
-                    commands.Reject(asked, rejection);
+                case ClientFrame.Command guestCommand
+                    when session.UnlessForGuest(guestCommand.Name, guestCommand.Room) is { } rejection:
+                    commands.Reject(guestCommand, rejection);
                     break;
                 case ClientFrame.Command { Name: "renew" } renewal:
                     writer.Send(await session.SignIn.RenewAsync(renewal).ConfigureAwait(false));
                     break;
-                case ClientFrame.Command named when session.Names.NeedsDirectory(named):
-                    // Nothing else is read meanwhile, which keeps the commands in order.
-                    await commands.ResolveAndExecuteAsync(named).ConfigureAwait(false);
+                case ClientFrame.Command unresolved when session.Names.NeedsDirectory(unresolved):
+                    // No further frame is read during the lookup, which keeps the commands in order.
+                    await commands.ResolveAndExecuteAsync(unresolved).ConfigureAwait(false);
                     break;
                 case ClientFrame.Command command:
                     commands.Execute(command);
@@ -55,14 +63,14 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                     break;
                 case var other:
                     RejectFrame(
-                        other is ClientFrame.Bad unread ? unread.Why : "A second hello; the connection has one already."
+                        other is ClientFrame.Bad malformed ? malformed.Why : "This connection has already sent a hello."
                     );
                     break;
             }
         }
     }
 
-    private (string Code, string Message)? FaultOfHello(ClientFrame frame)
+    private (string Code, string Message)? ValidateHello(ClientFrame frame)
     {
         if (frame is not ClientFrame.Hello hello)
             return ("BadFrame", frame is ClientFrame.Bad bad ? bad.Why : "The first frame must be hello.");
@@ -80,13 +88,16 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
             );
         }
 
-        var foreign = hello
+        var guestRejection = hello
             .Rooms.Select(resumed => session.UnlessForGuest("join", resumed.Room))
-            .FirstOrDefault(why => why is not null);
-        return foreign is null ? null : ("BadFrame", $"hello: {foreign.Message}");
+            .FirstOrDefault(reason => reason is not null);
+        return guestRejection is null ? null : ("BadFrame", $"hello: {guestRejection.Message}");
     }
 
-    /// <summary>Null when the client closes or has sent too much.</summary>
+    /// <summary>
+    /// Parses and disposes a frame. Returns null if the client has closed, or if the frame is too long, which closes
+    /// the connection.
+    /// </summary>
     private ClientFrame? Parse(ReceivedFrame? received, int max)
     {
         using var frame = received;
@@ -94,20 +105,20 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
             return null;
         if (frame != ReceivedFrame.TooLong)
             return ClientFrame.Parse(frame.Memory);
-        Refuse(
+        CloseWithError(
             "FrameTooLong",
             $"A frame may have {max} bytes; this one is longer. Split the work into smaller commands."
         );
         return null;
     }
 
-    private void RejectFrame(string why)
+    private void RejectFrame(string reason)
     {
         if (++_badFrames < GatewayLimits.BadFrames)
-            session.Writer.Send(ServerFrames.Error(0, "BadFrame", why, retry: false));
+            session.Writer.Send(ServerFrames.Error(0, "BadFrame", reason, retry: false));
         else
-            Refuse("BadFrame", $"{GatewayLimits.BadFrames} frames were not understood, the last: {why}");
+            CloseWithError("BadFrame", $"{GatewayLimits.BadFrames} frames were not understood, the last: {reason}");
     }
 
-    private void Refuse(string code, string message) => session.Writer.Finish(ServerFrames.Bye(code, message));
+    private void CloseWithError(string code, string message) => session.Writer.Finish(ServerFrames.Bye(code, message));
 }

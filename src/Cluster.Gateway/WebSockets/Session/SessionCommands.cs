@@ -1,0 +1,218 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Conferences;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>
+/// Passes a connection's commands to the dispatcher, and sends exactly one reply to each. Thread-safe.
+/// </summary>
+internal sealed class SessionCommands(GatewaySession session)
+{
+    /// <summary>
+    /// Maps the id of each command that was rejected before it reached its room to its <c>prev</c>, the id of its
+    /// predecessor. Guarded by the session's lock.
+    /// </summary>
+    private volatile Dictionary<long, long>? _prevOfRejected;
+    private int _pendingCount;
+
+    /// <summary>Returns the error message for a command whose feature is not enabled on this server.</summary>
+    public static string NotHosted(string? room)
+    {
+        if (room is null)
+            return "This server hosts no presence.";
+        return ConferenceKey.Is(room) ? "This server hosts no conferences." : "This server hosts no chat rooms.";
+    }
+
+    /// <summary>
+    /// Resolves the user names in a command through the application's directory, and then executes the command.
+    /// </summary>
+    public async Task ResolveAndExecuteAsync(ClientFrame.Command unresolved)
+    {
+        try
+        {
+            var (command, rejection) = await session
+                .Names.ResolveAsync(session.Caller, unresolved)
+                .ConfigureAwait(false);
+            if (rejection is not null)
+                Reject(unresolved, rejection);
+            else if (!session.Writer.IsClosing)
+                Execute(command);
+        }
+        catch (HostException failure)
+        {
+            if (!failure.IsRetryable)
+                NoteRejected(unresolved.Id, unresolved.Prev);
+            session.Writer.Send(EncodeError(unresolved, failure));
+        }
+    }
+
+    public void Execute(ClientFrame.Command command)
+    {
+        var binding = CommandBindings.Find(command.Name);
+        var key =
+            command.Room is null || binding is null or { To: Addressee.Nobody }
+                ? null
+                : session.Names.KeyOf(command.Room);
+        if (Check(command, binding, key) is { } rejection)
+        {
+            Reject(command, rejection);
+            return;
+        }
+
+        if (command.Room is { } room)
+            session.Subscriptions.Resumes.Hurry(room);
+        Interlocked.Increment(ref _pendingCount);
+        _ = binding is RoomBinding change
+            ? ExecuteRoomCommandAsync(command, key!, change.CommandOf(session.User, command))
+            : QueryAsync(command, binding!, key);
+    }
+
+    public void Reject(ClientFrame.Command command, Rejection rejection)
+    {
+        NoteRejected(command.Id, command.Prev);
+        session.Writer.Send(ServerFrames.Error(command.Id, rejection));
+    }
+
+    public void Reject(ClientFrame.BadCommand bad)
+    {
+        if (bad.Prev is { } prev)
+            NoteRejected(bad.Id, prev);
+        session.Writer.Send(ServerFrames.Error(bad.Id, bad.Code, bad.Why, retry: false));
+    }
+
+    /// <summary>Sends the reply to a command that was executed, and stops counting the command as pending.</summary>
+    public void Answer(byte[] frame)
+    {
+        Interlocked.Decrement(ref _pendingCount);
+        session.Writer.Send(frame);
+    }
+
+    private static byte[] EncodeOk(long id, long seq) => ServerFrames.Ok(id, json => json.WriteNumber("seq", seq));
+
+    private Rejection? Check(ClientFrame.Command command, CommandBinding? binding, string? key)
+    {
+        if (Volatile.Read(ref _pendingCount) >= GatewayLimits.Unanswered)
+            return new Rejection(
+                "TooManyUnanswered",
+                $"{GatewayLimits.Unanswered} commands are unanswered; wait for answers first."
+            );
+        if (key is null && command.Room is not null && binding is { To: not Addressee.Nobody })
+            return CommandBindings.BadRoomName;
+        return binding is null ? CommandBindings.Unknown : binding.Check(command);
+    }
+
+    /// <summary>Runs a query. The client gets a reply after any failure, unless the connection has ended.</summary>
+    private async Task QueryAsync(ClientFrame.Command command, CommandBinding binding, string? key)
+    {
+        try
+        {
+            await SessionQueries.AnswerAsync(session, command, binding, key).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (session.Closed.IsCancellationRequested)
+        {
+            // The client retries on its next connection.
+        }
+        catch (Exception cause)
+        {
+            Answer(EncodeError(command, cause));
+        }
+    }
+
+    private async Task ExecuteRoomCommandAsync(ClientFrame.Command command, string key, RoomCommand roomCommand)
+    {
+        var membershipChange = roomCommand is CreateCommand or JoinCommand or LeaveCommand
+            ? new MembershipChange(session, command, key, isLeave: roomCommand is LeaveCommand)
+            : null;
+        var changesRoomList = RoomRequest.ChangesOwnList(roomCommand, reply: null);
+        if (changesRoomList)
+            session.RoomList.ExpectOwnChange();
+        RoomReply? reply = null;
+        byte[] replyFrame;
+        try
+        {
+            var request = new RoomRequest(
+                key,
+                roomCommand,
+                new CommandId(session.SignIn.Client, command.Id),
+                PrevOf(command)
+            )
+            {
+                Device = membershipChange?.Device ?? 0,
+
+                // Continuing inline queues the reply before the sender's own item arrives, so both go out in one write
+                // to the socket.
+                ContinuesInline = roomCommand is SayCommand && session.Gateway.Dispatcher.Filters is null,
+            };
+            (reply, var rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
+            if (rejection is { RetryAfterMs: null })
+                NoteRejected(command.Id, command.Prev);
+            if (rejection is not null)
+                replyFrame = ServerFrames.Error(command.Id, rejection);
+            else if (reply.Refusal != RoomRefusal.None)
+                replyFrame = ServerFrames.Error(command.Id, Rejections.Of(reply, command.Room!));
+            else if (membershipChange is null)
+                replyFrame = EncodeOk(command.Id, reply.Seq);
+            else
+                replyFrame = await membershipChange.AcceptAsync(reply).ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            replyFrame = EncodeError(command, cause);
+        }
+
+        if (changesRoomList && (reply is null || !RoomRequest.ChangesOwnList(roomCommand, reply)))
+            session.RoomList.CancelOwnChange();
+        Interlocked.Decrement(ref _pendingCount);
+        if (membershipChange is null)
+            session.Writer.Send(replyFrame);
+        else
+            membershipChange.Settle(replyFrame);
+    }
+
+    /// <summary>
+    /// Returns the id of the command's predecessor, skipping commands that were rejected here and so never reached the
+    /// room.
+    /// </summary>
+    private long PrevOf(ClientFrame.Command command)
+    {
+        var prev = command.Prev;
+        if (_prevOfRejected is not { } rejected)
+            return prev;
+        lock (session.Lock)
+        {
+            while (prev > 0 && rejected.TryGetValue(prev, out var earlier))
+                prev = earlier;
+        }
+
+        return prev;
+    }
+
+    private void NoteRejected(long id, long prev)
+    {
+        lock (session.Lock)
+        {
+            var rejected = _prevOfRejected ??= [];
+
+            // Bound the memory. After the map is cleared, the room replies OutOfOrder once, and the client sends
+            // another prev.
+            if (rejected.Count >= 2 * GatewayLimits.Unanswered)
+                rejected.Clear();
+            rejected[id] = prev;
+        }
+    }
+
+    private byte[] EncodeError(ClientFrame.Command command, Exception cause)
+    {
+        // The WebSocket protocol has no NotHosted error code.
+        if (cause is HostException { Kind: HostFailure.NotHosted })
+            return ServerFrames.Error(command.Id, Rejection.BadCommand, NotHosted(command.Room), retry: false);
+        var failure = Failures.Of(cause, session.Gateway.Host.State is HostState.StoreUnavailable);
+        if (failure is null)
+            session.Log.SessionFailed(cause, session.User);
+        return ServerFrames.Error(command.Id, failure ?? Failures.Unexpected);
+    }
+}

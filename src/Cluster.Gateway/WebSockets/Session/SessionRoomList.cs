@@ -1,0 +1,198 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
+using ActorCluster.Entities;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Gateway;
+
+/// <summary>Notifies a connection of changes to its user's room list. Thread-safe.</summary>
+/// <remarks>
+/// The <c>rooms</c> frame makes the client reload the whole list. Read positions change often, so they cause a reload
+/// rarely or never.
+/// </remarks>
+internal sealed class SessionRoomList(GatewaySession session)
+{
+    /// <summary>
+    /// The maximum number of entries to read from the database one by one. Beyond that, reloading the whole list is
+    /// cheaper.
+    /// </summary>
+    private const int OutdatedMax = 32;
+
+    private const int CountedItemsMax = 200;
+    private const long Never = long.MaxValue;
+
+    /// <summary>
+    /// The minimum interval between reloads during a rolling update. A node of an older release sends the same
+    /// notification for a read position as for any other change.
+    /// </summary>
+    private static readonly TimeSpan s_reloadIntervalDuringUpdate = TimeSpan.FromSeconds(1);
+
+    private readonly OwnNotices _expectedNotifications = new();
+
+    /// <summary>
+    /// The rooms whose entries are waiting to be read from the database; null while none is being read. Guarded by the
+    /// session's lock.
+    /// </summary>
+    private List<string>? _outdated;
+    private long _reloadDueAt = Never; // In ticks, since a TimeSpan cannot be read atomically.
+    private TimeSpan _lastDelayedReloadAt = -ReadNews.OrderEvery;
+
+    /// <summary>True if the client has asked for <c>read</c> frames. It is set before the welcome is sent.</summary>
+    public bool WantsReads { get; set; }
+
+    /// <summary>Handles the notification that an entry was added to or removed from the list.</summary>
+    public void Changed()
+    {
+        if (!session.SignIn.IsWelcomed || _expectedNotifications.TryTake(session.Now))
+            return;
+        if (session.Gateway.Host.MemberWithout(ReadNews.Capability) is null)
+            RequestReload();
+        else
+            RequestReloadAtMostEvery(s_reloadIntervalDuringUpdate);
+    }
+
+    /// <summary>
+    /// Records that a command of this connection is about to change the list, so the client needs no notification of
+    /// that change.
+    /// </summary>
+    public void ExpectOwnChange() => _expectedNotifications.Expect(session.Now);
+
+    /// <summary>Reverts <see cref="ExpectOwnChange"/> for a command that did not change the list.</summary>
+    public void CancelOwnChange()
+    {
+        if (_expectedNotifications.Cancel(session.Now))
+            RequestReload();
+    }
+
+    /// <summary>Handles the notification that one of the user's read positions was stored.</summary>
+    public void Read(ReadMark position)
+    {
+        if (!session.SignIn.IsWelcomed || position.Origin == session)
+            return;
+        if (!WantsReads)
+            RequestReloadAtMostEvery(ReadNews.OrderEvery);
+        else if (EntryFromMemory(position) is { } entry)
+            session.Writer.Send(ServerFrames.Read(entry, session.User));
+        else
+            ReadEntry(position.Room);
+    }
+
+    /// <summary>Sends a delayed <c>rooms</c> frame once it is due.</summary>
+    public void Tick(TimeSpan now)
+    {
+        if (now.Ticks < Volatile.Read(ref _reloadDueAt))
+            return;
+        lock (session.Lock)
+        {
+            if (now.Ticks < _reloadDueAt)
+                return;
+            _lastDelayedReloadAt = now;
+            RequestReload();
+        }
+    }
+
+    private void RequestReload()
+    {
+        lock (session.Lock)
+        {
+            Volatile.Write(ref _reloadDueAt, Never);
+            session.Writer.Send(ServerFrames.Rooms());
+        }
+    }
+
+    private void RequestReloadAtMostEvery(TimeSpan interval)
+    {
+        lock (session.Lock)
+            Volatile.Write(ref _reloadDueAt, Math.Min(_reloadDueAt, (_lastDelayedReloadAt + interval).Ticks));
+        Tick(session.Now);
+    }
+
+    /// <summary>
+    /// Computes a room's entry from this node's memory. Returns null unless the connection streams the room, the node
+    /// has all items after the read position, and none of them can be a mention.
+    /// </summary>
+    private OwnRoom? EntryFromMemory(ReadMark position)
+    {
+        if (
+            session.Subscriptions.Find(RoomFrames.AddressFor(session.User, position.Room)) is not { } cursor
+            || cursor.Key != position.Room
+        )
+            return null;
+        if (position.Seq < cursor.Access.Since || session.Subscriptions.RelayOfMember(cursor) is not { } fanout)
+            return null;
+        List<RoomItem> items = [];
+        if (!fanout.TryRead(position.Seq, items, CountedItemsMax, out var head) || head != position.Seq + items.Count)
+            return null;
+        var unread = items
+            .Select(item => item.Event)
+            .OfType<SaidEvent>()
+            .Where(message => UnreadCounts.Counts(message, session.User))
+            .ToList();
+        return unread.Exists(message => MentionParser.HasSign(message.Text))
+            ? null
+            : new OwnRoom(position.Room, cursor.Access.Since, RoomRole.Member)
+            {
+                Read = position.Seq,
+                Head = head.Value,
+                Unread = unread.Count,
+            };
+    }
+
+    private void ReadEntry(string room)
+    {
+        lock (session.Lock)
+        {
+            if (_outdated is not null)
+            {
+                if (_outdated.Count == OutdatedMax)
+                    RequestReloadAtMostEvery(ReadNews.OrderEvery);
+                else if (!_outdated.Contains(room))
+                    _outdated.Add(room);
+                return;
+            }
+
+            _outdated = [];
+        }
+
+        _ = ReadEntriesAsync(room);
+    }
+
+    private async Task ReadEntriesAsync(string? room)
+    {
+        for (; room is not null; room = NextOutdated())
+        {
+            try
+            {
+                var (page, rejection) = await session
+                    .DispatchAsync(new OwnRoomsRequest { Only = room })
+                    .ConfigureAwait(false);
+                if (rejection is not null)
+                    RequestReloadAtMostEvery(ReadNews.OrderEvery);
+                else if (page.Rooms is [{ Since: > 0 } entry])
+                    session.Writer.Send(ServerFrames.Read(entry, session.User));
+            }
+            catch (Exception cause)
+            {
+                if (cause is not HostException)
+                    session.Log.SessionFailed(cause, session.User);
+                RequestReloadAtMostEvery(ReadNews.OrderEvery);
+            }
+        }
+    }
+
+    private string? NextOutdated()
+    {
+        lock (session.Lock)
+        {
+            if (session.Writer.IsClosing || _outdated is not [var next, ..])
+            {
+                _outdated = null;
+                return null;
+            }
+
+            _outdated.RemoveAt(0);
+            return next;
+        }
+    }
+}
