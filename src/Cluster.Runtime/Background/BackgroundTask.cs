@@ -1,10 +1,17 @@
 namespace ActorCluster.Background;
 
-/// <summary>Work that a node does in steps. Each step must start from what is stored, so that any node can take the next one.</summary>
-/// <param name="Name">Shown to operators, and a tag of a metric, so it never changes.</param>
-/// <param name="Consequence">What goes wrong while it fails, as the first clause of a sentence: "Mentions are not stored".</param>
+/// <summary>
+/// Periodic work that a node does in steps. Each step must start from stored state, so that any node can run the next
+/// one.
+/// </summary>
+/// <param name="Name">The task's name. It is shown to operators and is a tag of a metric, so it never changes.</param>
+/// <param name="Consequence">
+/// What goes wrong while it fails, as the first clause of a sentence: "Mentions are not stored".
+/// </param>
 /// <param name="Period">The pause between two steps.</param>
-/// <param name="Step">Throws if it fails. The runner does not wait for a step that outlasts its token.</param>
+/// <param name="Step">
+/// Runs one step, and throws if it fails. The runner does not wait for a step that ignores cancellation.
+/// </param>
 internal sealed record BackgroundTask(
     string Name,
     string Consequence,
@@ -12,31 +19,39 @@ internal sealed record BackgroundTask(
     Func<CancellationToken, Task<NextStep>> Step
 )
 {
-    /// <summary>Whether this node is one to run it now; see <see cref="TaskPlacement"/>. By default every node is.</summary>
+    /// <summary>
+    /// Whether this node should run the task now; see <see cref="TaskPlacement"/>. By default every node does.
+    /// </summary>
     public Func<bool> IsHere { get; init; } = static () => true;
 
-    /// <summary>Whether it must wait although the database answers.</summary>
+    /// <summary>Whether the task must wait although the database is available.</summary>
     public Func<bool> IsPaused { get; init; } = static () => false;
 
-    /// <summary>Whether a long pause should end now. It is asked every few seconds; null for never.</summary>
+    /// <summary>
+    /// Whether a long pause should end early. The runner calls it every few seconds; null never ends a pause early.
+    /// </summary>
     public Func<bool>? IsUrgent { get; init; }
 
     /// <summary>The pause before the first step; null for the period.</summary>
     public TimeSpan? FirstAfter { get; init; }
 
-    /// <summary>The pauses after failures double up to this.</summary>
+    /// <summary>The longest pause after a failure. The pauses double until they reach it.</summary>
     public TimeSpan RetryMax { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>A step that takes longer is reported as hanging, and goes on.</summary>
+    /// <summary>A step that takes longer than this is reported as hanging, but is not cancelled.</summary>
     public TimeSpan StepMax { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Times the pauses. Tasks that a test should be able to bring forward take the node's clock.</summary>
+    /// <summary>
+    /// The clock that times the pauses. A task that tests trigger by advancing time uses the node's clock.
+    /// </summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 }
 
-/// <summary>When a step wants the next one.</summary>
-/// <param name="Pause">Null for the task's period.</param>
-/// <param name="HasMore">More work is waiting.</param>
+/// <summary>The result of a step, which determines when the next one runs.</summary>
+/// <param name="Pause">The pause before the next step; null leaves it to <see cref="TaskPacing"/>.</param>
+/// <param name="HasMore">
+/// Whether more work is waiting, so that the next step need not wait for the task's period.
+/// </param>
 internal readonly record struct NextStep(TimeSpan? Pause, bool HasMore)
 {
     public static NextStep AfterPeriod => default;

@@ -11,14 +11,15 @@ namespace ActorCluster.Background;
 
 /// <summary>The successes and failures of one background task on this node. Thread-safe.</summary>
 /// <remarks>
-/// An <i>outage</i> is what the node reports anyway: its database heartbeat fails. An error that looks like one is kept out of the log
-/// only until it has lasted, because a timeout beside a working heartbeat is this task's own failure.
+/// During an <i>outage</i> the node's database heartbeat fails, which the node reports anyway. An error that looks like
+/// an outage is not logged at first. It is logged once it persists, because a timeout while the heartbeat works is this
+/// task's own failure.
 /// </remarks>
 internal sealed partial class TaskHealth(string name, string consequence, NodeState node, ILogger log)
 {
-    private static readonly TimeSpan s_logEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_logInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>A step that has run for so long is shown as running.</summary>
+    /// <summary>A step that has run for this long is shown as running.</summary>
     private static readonly TimeSpan s_longStep = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
@@ -28,38 +29,44 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
     private int _failures;
     private long _failingSince;
     private long? _loggedAt;
-    private bool _owesRecovery;
+    private bool _shouldLogRecovery;
     private (long Since, DateTimeOffset At, TimeSpan Max)? _step;
 
     public string Name => name;
 
+    /// <inheritdoc cref="BackgroundTask.IsHere" />
     public Func<bool> IsHere { get; init; } = static () => true;
 
-    /// <summary>For how long all its steps have failed, or one has hung; zero while it works.</summary>
+    /// <summary>
+    /// How long all steps have been failing, or the current one has been hanging; zero while the task works.
+    /// </summary>
     public TimeSpan FailingFor
     {
         get
         {
             lock (_lock)
-                return _failures > 0 ? Stopwatch.GetElapsedTime(_failingSince)
-                    : Hangs ? StepTime
-                    : TimeSpan.Zero;
+            {
+                if (_failures > 0)
+                    return Stopwatch.GetElapsedTime(_failingSince);
+                return IsHanging ? StepTime : TimeSpan.Zero;
+            }
         }
     }
 
-    /// <summary>Null unless its failure has lasted, or a step hangs.</summary>
+    /// <summary>The finding for the diagnostics; null unless the task keeps failing, or a step hangs.</summary>
     public Finding? Finding
     {
         get
         {
             lock (_lock)
             {
-                var text =
-                    Hangs
-                        ? $"{consequence}, because the background task {name} hangs on {node.Name}: a step began at {_step!.Value.At:u}."
-                    : HasLasted ? Description
-                    : null;
-                return text is null ? null : new Finding(Finding.TaskFails, IsFault: false, text);
+                if (!IsHanging && !IsPersistentFailure)
+                    return null;
+                var text = IsHanging
+                    ? $"{consequence}, because the background task {name} hangs on {node.Name}: "
+                        + $"a step began at {_step!.Value.At:u}."
+                    : Description;
+                return new Finding(Finding.TaskFails, IsFault: false, text);
             }
         }
     }
@@ -72,8 +79,8 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
             {
                 return new BackgroundTaskStatus(name, node.Name)
                 {
-                    IsFailing = _failures > 0 || Hangs,
-                    RunningSince = StepTime > s_longStep || Hangs ? _step?.At : null,
+                    IsFailing = _failures > 0 || IsHanging,
+                    RunningSince = StepTime > s_longStep || IsHanging ? _step?.At : null,
                     LastSuccess = _succeededAt,
                     LastErrorAt = _failedAt,
                     LastError = _error,
@@ -84,13 +91,15 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
 
     private TimeSpan StepTime => _step is { } step ? Stopwatch.GetElapsedTime(step.Since) : TimeSpan.Zero;
 
-    private bool Hangs => StepTime > _step?.Max;
+    private bool IsHanging => StepTime > _step?.Max;
 
-    private bool HasLasted => _failures > 1 && Stopwatch.GetElapsedTime(_failingSince) >= node.Times.TaskFailureLasts;
+    private bool IsPersistentFailure =>
+        _failures > 1 && Stopwatch.GetElapsedTime(_failingSince) >= node.Times.TaskFailureLasts;
 
     private string Description => $"{consequence}, because the background task {name} fails on {node.Name}: {_error}";
 
-    /// <param name="longest">After this, the step counts as hanging.</param>
+    /// <summary>Records the start of a step.</summary>
+    /// <param name="longest">The time after which the step counts as hanging.</param>
     public void Began(TimeSpan longest)
     {
         lock (_lock)
@@ -102,22 +111,22 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         lock (_lock)
         {
             _step = null;
-            if (_owesRecovery)
+            if (_shouldLogRecovery)
                 Recovered(log, name);
-            _owesRecovery = false;
+            _shouldLogRecovery = false;
             _succeededAt = node.Clock.GetUtcNow();
             _failures = 0;
         }
     }
 
-    /// <summary>It does not run now, so its earlier failures say nothing about the present.</summary>
+    /// <summary>Records a skipped step. The task does not run now, so its earlier failures no longer count.</summary>
     public void Skipped()
     {
         lock (_lock)
             _failures = 0;
     }
 
-    /// <summary>Returns how many steps in a row have failed.</summary>
+    /// <summary>Records a failed step, and returns how many steps in a row have failed.</summary>
     public int Failed(Exception cause)
     {
         lock (_lock)
@@ -129,11 +138,12 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
                 _failures = 0;
             if (_failures++ == 0)
                 _failingSince = Stopwatch.GetTimestamp();
-            var isOwn = HasLasted || (node.StoreFault is null && !StoreErrors.IsOutage(cause));
-            if (isOwn && (_loggedAt is not { } last || Stopwatch.GetElapsedTime(last) >= s_logEvery))
+            var isTasksOwnFailure = IsPersistentFailure || (node.StoreFault is null && !StoreErrors.IsOutage(cause));
+            var mayLogAgain = _loggedAt is not { } last || Stopwatch.GetElapsedTime(last) >= s_logInterval;
+            if (isTasksOwnFailure && mayLogAgain)
             {
                 _loggedAt = Stopwatch.GetTimestamp();
-                _owesRecovery = true;
+                _shouldLogRecovery = true;
                 Fails(log, cause, Description);
             }
 
@@ -141,7 +151,10 @@ internal sealed partial class TaskHealth(string name, string consequence, NodeSt
         }
     }
 
-    /// <summary>Findings and the status need no sign-in, and the message of an unexpected exception may quote what users wrote.</summary>
+    /// <summary>
+    /// Describes a failure without leaking data. Findings and the status need no sign-in, and the message of an
+    /// unexpected exception may quote what users wrote.
+    /// </summary>
     private static string ReasonOf(Exception cause) =>
         StoreErrors.DriverErrorIn(cause) switch
         {

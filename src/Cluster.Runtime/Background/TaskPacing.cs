@@ -2,31 +2,39 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Background;
 
-/// <summary>How long a background task pauses.</summary>
+/// <summary>Computes the pauses between the steps of a background task.</summary>
 internal static class TaskPacing
 {
-    /// <summary>A task that does not run here, or waits for the database, is looked at again within this time.</summary>
+    /// <summary>
+    /// A task that does not run on this node, or waits for the database, is checked again within this time.
+    /// </summary>
     public static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan s_firstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_busyPauseMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>With more to do, it pauses as long as it has worked. So it takes half a core at most, and messages come first.</summary>
-    public static TimeSpan AfterSuccess(BackgroundTask task, NextStep next, TimeSpan took) =>
-        next.Pause ?? (next.HasMore ? Min(took, s_busyPauseMax) : Aligned(task, task.Period));
+    /// <summary>
+    /// Returns the pause after a successful step. A task with more work pauses for as long as the step took, up to a
+    /// limit, so that it leaves the CPU to messages about half of the time.
+    /// </summary>
+    public static TimeSpan AfterSuccess(BackgroundTask task, NextStep next, TimeSpan duration) =>
+        next.Pause ?? (next.HasMore ? Min(duration, s_busyPauseMax) : Aligned(task, task.Period));
 
-    /// <param name="task">Has failed.</param>
-    /// <param name="failures">In a row, at least 1.</param>
-    /// <param name="took">The last of them.</param>
-    public static TimeSpan AfterFailure(BackgroundTask task, int failures, TimeSpan took)
+    /// <summary>Returns the pause after a failed step, with exponential backoff.</summary>
+    /// <param name="task">The task that has failed.</param>
+    /// <param name="failures">The number of failures in a row, at least 1.</param>
+    /// <param name="duration">The duration of the last step.</param>
+    public static TimeSpan AfterFailure(BackgroundTask task, int failures, TimeSpan duration)
     {
         var doubled = Min(task.Period, s_firstRetry) * Math.Pow(2, Math.Min(failures - 1, 20));
-        return Min(task.RetryMax, doubled > took ? doubled : took);
+        return Min(task.RetryMax, doubled > duration ? doubled : duration);
     }
 
     public static TimeSpan AfterSkip(BackgroundTask task) => Aligned(task, Min(task.Period, LookEvery));
 
-    /// <summary>Short periods end on the process's <see cref="Beat"/>, so that an idle node wakes once for all its tasks.</summary>
+    /// <summary>
+    /// Aligns a short period with <see cref="Beat"/>, so that an idle node wakes once for all its tasks.
+    /// </summary>
     private static TimeSpan Aligned(BackgroundTask task, TimeSpan period) =>
         task.Clock == TimeProvider.System && period <= LookEvery ? Beat.Until(period) : period;
 

@@ -2,15 +2,23 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Background;
 
-/// <summary>Which nodes run a background task. Every node applies these rules to its own copy of the membership table.</summary>
+/// <summary>
+/// Which nodes run a background task. Every node applies these rules to its own copy of the membership table.
+/// </summary>
 internal static class TaskPlacement
 {
-    /// <summary>Announced by nodes that pass over a draining node when they choose one.</summary>
+    /// <summary>
+    /// The capability announced by nodes that skip draining members when they choose a node for a task.
+    /// </summary>
     public const string Capability = "actorcluster:tasks";
 
-    /// <summary>The first candidate that does not drain, or else the first. Null if there is none.</summary>
-    /// <param name="candidates">In the order of preference.</param>
-    /// <param name="allKnowDrains">False while a node of 0.3.0 or older runs, which would still take the first for the chosen one.</param>
+    /// <summary>
+    /// Returns the first candidate that is not draining, or else the first; null if there are no candidates.
+    /// </summary>
+    /// <param name="candidates">The candidates, in order of preference.</param>
+    /// <param name="allKnowDrains">
+    /// False while a node of 0.3.0 or older runs, because that node always chooses the first candidate.
+    /// </param>
     public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allKnowDrains)
     {
         if (candidates is not [var first, ..])
@@ -22,19 +30,25 @@ internal static class TaskPlacement
     public static Incarnation? Among(NodeState node, IEnumerable<Incarnation> candidates)
     {
         List<Incarnation> all = [.. candidates];
-        return Choose(all, all is [{ FreeBy: not null }, ..] && node.MemberWithout(Capability) is null);
+        var mayPassOverFirst = all is [{ FreeBy: not null }, ..] && node.MemberWithout(Capability) is null;
+        return Choose(all, mayPassOverFirst);
     }
 
-    /// <summary>The oldest member that announces a capability, and does not drain.</summary>
+    /// <summary>
+    /// Returns the oldest member that announces a capability, preferring members that are not draining.
+    /// </summary>
     public static Incarnation? OldestWith(NodeState node, string capability) =>
         Among(node, node.Snapshot.Members.Where(member => member.Has(capability)));
 
     public static bool IsSelf(this NodeState node, Incarnation? member) =>
         member is not null && member.Id == node.Membership?.Self.Id;
 
-    /// <summary>For work that all its nodes share: true unless this one drains, and another with the same roles does not.</summary>
+    /// <summary>
+    /// Whether this node takes part in work that all nodes share. It does unless it is draining while another member
+    /// with the required roles is not.
+    /// </summary>
     /// <param name="node">This node.</param>
-    /// <param name="roles">Of Akka.Cluster; nulls are passed over.</param>
+    /// <param name="roles">The Akka.Cluster roles that the work requires. Null entries are ignored.</param>
     public static bool TakesItsShare(NodeState node, IEnumerable<string?> roles)
     {
         var members = node.Snapshot.Members.Where(node.IsParticipant).ToList();

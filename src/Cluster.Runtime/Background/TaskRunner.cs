@@ -7,45 +7,56 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Background;
 
-/// <summary>Runs a node's background tasks: it paces their steps, holds them during an outage, and reports on them. Thread-safe.</summary>
+/// <summary>
+/// Runs a node's background tasks. It paces their steps, skips them during a database outage, and reports their health.
+/// Thread-safe.
+/// </summary>
 internal sealed class TaskRunner(NodeState node, ILogger log)
 {
-    private static readonly TimeSpan s_urgentWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_urgencyCheckInterval = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<TaskHealth, bool> _running = new();
 
-    /// <summary>The tasks that run on this node now, by name.</summary>
+    /// <summary>The tasks that currently run on this node, sorted by name.</summary>
     public IEnumerable<TaskHealth> Here =>
         _running.Keys.Where(task => task.IsHere()).OrderBy(task => task.Name, StringComparer.Ordinal);
 
     public IEnumerable<BackgroundTaskStatus> Status => Here.Select(task => task.Status);
 
-    /// <summary>During an outage, the node reports that instead.</summary>
+    /// <summary>
+    /// The findings about failing tasks. There are none during a database outage, which the node reports instead.
+    /// </summary>
     public IEnumerable<Finding> Findings =>
         node.StoreFault is null ? Here.Select(task => task.Finding).OfType<Finding>() : [];
 
-    /// <summary>Takes steps until it is stopped. A controller calls it for one term.</summary>
-    /// <exception cref="OperationCanceledException">It was stopped.</exception>
+    /// <summary>
+    /// Runs the task's steps until <paramref name="stop"/> is cancelled. A controller calls this once for each term.
+    /// </summary>
+    /// <exception cref="OperationCanceledException">The task was stopped.</exception>
     public Task RunAsync(BackgroundTask task, CancellationToken stop) =>
         WatchAsync(new TaskHealth(task.Name, task.Consequence, node, log) { IsHere = task.IsHere }, async health =>
         {
-            for (var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero); ; )
+            var pause = task.FirstAfter ?? TaskPacing.AfterSuccess(task, NextStep.AfterPeriod, TimeSpan.Zero);
+            while (true)
             {
                 await PauseAsync(task, pause, stop).ConfigureAwait(false);
                 pause = await StepAsync(task, health, stop).ConfigureAwait(false);
             }
         });
 
-    /// <summary>Reports on work that paces itself, because it is woken by others and has more to do when it is stopped.</summary>
+    /// <summary>
+    /// Reports the health of work that runs its own loop, because other code wakes it and it has more to do when it is
+    /// stopped.
+    /// </summary>
     public Task WatchAsync(string name, string consequence, Func<TaskHealth, Task> work) =>
         WatchAsync(new TaskHealth(name, consequence, node, log), work);
 
     private static async Task PauseAsync(BackgroundTask task, TimeSpan pause, CancellationToken stop)
     {
         var since = task.Clock.GetTimestamp();
-        while (task.IsUrgent is not null && pause - task.Clock.GetElapsedTime(since) > s_urgentWithin)
+        while (task.IsUrgent is not null && pause - task.Clock.GetElapsedTime(since) > s_urgencyCheckInterval)
         {
-            await Task.Delay(s_urgentWithin, task.Clock, stop).ConfigureAwait(false);
+            await Task.Delay(s_urgencyCheckInterval, task.Clock, stop).ConfigureAwait(false);
             if (task.IsUrgent())
                 return;
         }
@@ -53,7 +64,8 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         if (task.IsUrgent is not null)
             pause -= task.Clock.GetElapsedTime(since);
 
-        // Also without a pause, the step goes to the thread pool: the caller may be a controller's host, which must not be blocked.
+        // Even without a pause, the step moves to the thread pool, because the caller may be a controller's host, which
+        // must not be blocked.
         await Task.Delay(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, task.Clock, stop)
             .ConfigureAwait(pause > TimeSpan.Zero ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
     }
@@ -71,7 +83,7 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
         }
     }
 
-    /// <summary>Returns the pause before the next one.</summary>
+    /// <summary>Runs or skips one step, and returns the pause before the next.</summary>
     private async Task<TimeSpan> StepAsync(BackgroundTask task, TaskHealth health, CancellationToken stop)
     {
         if (node.StoreFault is not null || task.IsPaused() || !task.IsHere())
@@ -80,19 +92,19 @@ internal sealed class TaskRunner(NodeState node, ILogger log)
             return TaskPacing.AfterSkip(task);
         }
 
-        var began = Stopwatch.GetTimestamp();
+        var startedAt = Stopwatch.GetTimestamp();
         health.Began(task.StepMax);
         try
         {
-            // The node must be able to stop while the database does not answer.
+            // WaitAsync lets the node stop even while the step hangs in a call to the database.
             var next = await task.Step(stop).WaitAsync(stop).ConfigureAwait(false);
             health.Succeeded();
-            return TaskPacing.AfterSuccess(task, next, Stopwatch.GetElapsedTime(began));
+            return TaskPacing.AfterSuccess(task, next, Stopwatch.GetElapsedTime(startedAt));
         }
         catch (Exception cause)
         {
             stop.ThrowIfCancellationRequested();
-            return TaskPacing.AfterFailure(task, health.Failed(cause), Stopwatch.GetElapsedTime(began));
+            return TaskPacing.AfterFailure(task, health.Failed(cause), Stopwatch.GetElapsedTime(startedAt));
         }
     }
 }

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorCluster.Common;
 
-/// <summary>The operating system as a value. Rules take it as an argument, so that each branch can be tested anywhere.</summary>
+/// <summary>
+/// The operating system as a value. Rules take it as an argument, so that each branch can be tested anywhere.
+/// </summary>
 internal static class CurrentSystem
 {
     public static OSPlatform Platform { get; } =

@@ -6,27 +6,29 @@ using System.Text;
 namespace ActorCluster.Common;
 
 /// <summary>
-/// Derives keys from <c>Cluster:Secret</c> with PBKDF2. That is slow on purpose, so all nodes of a process share the results.
+/// Derives keys from <c>Cluster:Secret</c> with PBKDF2. That is slow on purpose, so all nodes of a process share the
+/// results.
 /// </summary>
 internal static class DerivedKeys
 {
-    /// <summary>A node needs about six keys for each secret.</summary>
-    private const int KeptMax = 256;
+    /// <summary>The size at which the cache is cleared. A node needs about six keys for each secret.</summary>
+    private const int CacheSizeMax = 256;
 
     private static readonly ConcurrentDictionary<
         (string Secret, string Purpose, int Rounds, int Length),
         Lazy<ImmutableArray<byte>>
-    > s_kept = new();
+    > s_cache = new();
 
+    /// <summary>Returns the derived key, from the cache if possible.</summary>
     /// <param name="secret">One secret, not a list.</param>
     /// <param name="purpose">The salt, so that each use has a key of its own.</param>
     /// <param name="rounds">The iterations of HMAC-SHA256.</param>
     /// <param name="length">The key's length in bytes.</param>
     public static ImmutableArray<byte> Of(string secret, string purpose, int rounds, int length)
     {
-        if (s_kept.Count >= KeptMax)
-            s_kept.Clear();
-        return s_kept.GetOrAdd((secret, purpose, rounds, length), new Lazy<ImmutableArray<byte>>(Derive)).Value;
+        if (s_cache.Count >= CacheSizeMax)
+            s_cache.Clear();
+        return s_cache.GetOrAdd((secret, purpose, rounds, length), new Lazy<ImmutableArray<byte>>(Derive)).Value;
 
         ImmutableArray<byte> Derive() =>
             ImmutableArray.Create(

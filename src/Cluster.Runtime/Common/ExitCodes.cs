@@ -3,13 +3,13 @@ namespace ActorCluster.Common;
 /// <summary>Exit codes of a node's process.</summary>
 internal static class ExitCodes
 {
-    /// <summary>The node left in good order.</summary>
+    /// <summary>The node left gracefully.</summary>
     public const int Left = 0;
 
-    /// <summary>Refused at start: one line says why.</summary>
+    /// <summary>The start was rejected. One log line gives the reason.</summary>
     public const int Refused = 64;
 
-    /// <summary>A broken invariant.</summary>
+    /// <summary>An internal error occurred, such as a violated invariant.</summary>
     public const int Invariant = 70;
 
     /// <summary>The node was downed while it was running, and should be restarted.</summary>
@@ -20,6 +20,6 @@ internal static class ExitCodes
     /// </summary>
     public const int StoreMissed = 76;
 
-    /// <summary>Another store than before: an operator is needed.</summary>
+    /// <summary>The database is not the expected one. An operator must intervene.</summary>
     public const int StoreMismatch = 78;
 }

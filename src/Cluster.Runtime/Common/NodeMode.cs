@@ -1,17 +1,22 @@
 namespace ActorCluster.Settings;
 
-/// <summary>What a node is for. Switched while it runs.</summary>
+/// <summary>Which kinds of work a node takes. Operators can change the mode while the node runs.</summary>
 public enum NodeMode
 {
-    /// <summary>Clients, rooms, conferences and jobs; controllers too while no node is in <see cref="Controller"/> mode.</summary>
+    /// <summary>
+    /// The node serves clients, and runs rooms, conferences and jobs. It also runs controllers while no node is in
+    /// <see cref="Controller"/> mode.
+    /// </summary>
     Worker,
 
-    /// <summary>As a worker, and controllers that name no hosts come to it as soon as it is up.</summary>
+    /// <summary>
+    /// Like <see cref="Worker"/>, but controllers that name no hosts move to this node as soon as it is up.
+    /// </summary>
     Controller,
 
-    /// <summary>Clients alone. It hosts rooms and controllers only where no other node is left.</summary>
+    /// <summary>The node only serves clients. It hosts rooms and controllers only if no other node is left.</summary>
     FrontEnd,
 
-    /// <summary>As a worker, but without clients.</summary>
+    /// <summary>Like <see cref="Worker"/>, but the node serves no clients.</summary>
     BackEnd,
 }

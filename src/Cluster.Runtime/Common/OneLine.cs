@@ -3,9 +3,12 @@ using System.Text;
 
 namespace ActorCluster.Common;
 
-/// <summary>Foreign text as any store, log, mail and terminal takes it.</summary>
+/// <summary>Makes untrusted text safe for databases, logs, e-mails and terminals.</summary>
 internal static class OneLine
 {
+    /// <summary>
+    /// Replaces control, format and line-break characters with spaces, and truncates a long text with an ellipsis.
+    /// </summary>
     public static string Of(string text, int lengthMax = 1_000)
     {
         var line = new StringBuilder();
@@ -13,13 +16,13 @@ internal static class OneLine
         {
             if (line.Length >= lengthMax)
                 return line.Append('…').ToString();
-            var isObeyed =
+            var isControl =
                 Rune.GetUnicodeCategory(rune)
                 is UnicodeCategory.Control
                     or UnicodeCategory.Format
                     or UnicodeCategory.LineSeparator
                     or UnicodeCategory.ParagraphSeparator;
-            line.Append(isObeyed ? " " : rune.ToString());
+            line.Append(isControl ? " " : rune.ToString());
         }
         return line.ToString();
     }

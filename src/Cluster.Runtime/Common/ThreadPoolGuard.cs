@@ -3,21 +3,25 @@ using ThreadState = System.Diagnostics.ThreadState;
 
 namespace ActorCluster.Common;
 
-/// <summary>Gives the thread pool more threads at once while those that it has are blocked.</summary>
+/// <summary>Prevents thread pool starvation by raising the pool's minimum size while its threads are blocked.</summary>
 /// <remarks>
-/// Heartbeats, renewals, timers and sockets all run on the pool, which by itself adds only one or two threads a second. A burst of blocking requests
-/// would get the node downed. The pool's minimum goes back to the application's value when the burst is over.
+/// Heartbeats, renewals, timers and sockets all run on the pool, which by itself adds only one or two threads a second.
+/// A burst of blocking requests would get the node downed. The pool's minimum goes back to the application's value when
+/// the burst is over.
 /// </remarks>
 internal static class ThreadPoolGuard
 {
     public const int ThreadsMax = 1_000;
 
-    private const int StepMin = 8;
+    private const int GrowthMin = 8;
 
-    /// <summary>A pool below this size grows whatever the cores do: busy threads outside it hide that its few are blocked.</summary>
-    private const int Small = 8;
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan CalmAfter = TimeSpan.FromSeconds(10);
+    /// <summary>
+    /// A pool with fewer busy threads than this grows even if the process looks CPU-bound, because busy threads outside
+    /// the pool can hide that its few threads are blocked.
+    /// </summary>
+    private const int SmallPoolSize = 8;
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RestoreMinimumAfter = TimeSpan.FromSeconds(10);
 
     private static int s_isStarted;
     private static volatile bool s_isProbeWaiting;
@@ -29,48 +33,62 @@ internal static class ThreadPoolGuard
             new Thread(Watch) { IsBackground = true, Name = "pool guard" }.Start();
     }
 
-    /// <summary>How many threads a pool needs in which work has waited for a whole look.</summary>
-    /// <param name="busy">Its threads that have work.</param>
-    /// <param name="runnable">Threads of the process that run, or wait for a core. More threads do not help a process that is short of CPU.</param>
-    /// <param name="waiting">Work items in its queue.</param>
-    /// <returns>Null if no more than it has.</returns>
-    public static int? Needed(int busy, int runnable, long waiting) =>
-        busy >= Small && 2 * runnable > busy
-            ? null
-            : (int)Math.Min(ThreadsMax, busy + Math.Min(waiting, Math.Max(busy, StepMin)));
+    /// <summary>Returns how many threads a pool needs in which work has waited for a whole check interval.</summary>
+    /// <param name="busy">The number of pool threads that have work.</param>
+    /// <param name="runnable">
+    /// The number of the process's threads that run or wait for a core. More threads do not help a process that is
+    /// short of CPU.
+    /// </param>
+    /// <param name="waiting">The number of queued work items.</param>
+    /// <returns>Null if more threads would not help.</returns>
+    public static int? Needed(int busy, int runnable, long waiting)
+    {
+        var isCpuBound = busy >= SmallPoolSize && 2 * runnable > busy;
+        if (isCpuBound)
+            return null;
+        var growth = Math.Min(waiting, Math.Max(busy, GrowthMin));
+        return (int)Math.Min(ThreadsMax, busy + growth);
+    }
 
     private static void Watch()
     {
-        var raised = 0;
-        var own = 0;
+        var raisedMinimum = 0;
+        var applicationMinimum = 0;
         var raisedAt = 0L;
         while (true)
         {
-            Thread.Sleep(LookEvery);
-            ThreadPool.GetMinThreads(out var minimum, out var ports);
-            if (minimum != raised)
-                own = minimum; // The application's, which it may change at any time.
+            Thread.Sleep(CheckInterval);
+            ThreadPool.GetMinThreads(out var minimum, out var ioMinimum);
+            if (minimum != raisedMinimum)
+                applicationMinimum = minimum; // The application may change its minimum at any time.
             if (
-                IsHeldUp()
+                IsStarved()
                 && Needed(BusyThreads(), RunnableThreads(), ThreadPool.PendingWorkItemCount) is { } needed
                 && needed > minimum
             )
             {
                 ThreadPool.GetMaxThreads(out var maximum, out _);
-                raised = Math.Min(needed, maximum);
+                raisedMinimum = Math.Min(needed, maximum);
                 raisedAt = Stopwatch.GetTimestamp();
-                ThreadPool.SetMinThreads(raised, ports);
+                ThreadPool.SetMinThreads(raisedMinimum, ioMinimum);
             }
-            else if (minimum != own && Stopwatch.GetElapsedTime(raisedAt) > CalmAfter && BusyThreads() <= minimum / 2)
+            else if (
+                minimum != applicationMinimum
+                && Stopwatch.GetElapsedTime(raisedAt) > RestoreMinimumAfter
+                && BusyThreads() <= minimum / 2
+            )
             {
-                ThreadPool.SetMinThreads(own, ports);
-                raised = 0;
+                ThreadPool.SetMinThreads(applicationMinimum, ioMinimum);
+                raisedMinimum = 0;
             }
         }
     }
 
-    /// <summary>Whether an item that was queued at the last look still waits. An idle pool is not woken.</summary>
-    private static bool IsHeldUp()
+    /// <summary>
+    /// Whether the probe that an earlier check has queued is still waiting. No probe is queued to an idle pool, so as
+    /// not to wake it.
+    /// </summary>
+    private static bool IsStarved()
     {
         if (s_isProbeWaiting)
             return true;
@@ -88,7 +106,7 @@ internal static class ThreadPoolGuard
         return maximum - available;
     }
 
-    /// <summary>Without the guard's own thread.</summary>
+    /// <summary>Counts the process's threads that run or wait for a core, except for the guard's own.</summary>
     private static int RunnableThreads()
     {
         try
@@ -106,7 +124,7 @@ internal static class ThreadPoolGuard
                         or IOException
             )
         {
-            return 0; // Where the system does not tell, too many threads are the lesser harm.
+            return 0; // If the operating system does not report thread states, too many threads are the lesser harm.
         }
     }
 }

@@ -9,24 +9,30 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>All controllers of this incarnation. One loop reads their rows and lets each take its step.</summary>
+/// <summary>
+/// Hosts all controllers of this node incarnation. One loop polls their rows in the database and lets each controller's
+/// <see cref="ControllerSeat"/> take a step.
+/// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class ControllerHost : IAsyncDisposable
 {
-    /// <summary>Of more members, those that run nothing look half as often: still within <see cref="ControllerTimes.Patience"/>.</summary>
-    private const int ManyAbove = 10;
+    /// <summary>
+    /// In a cluster with more members than this, nodes that run no controller poll half as often. That is still within
+    /// <see cref="ControllerTimes.Patience"/>.
+    /// </summary>
+    private const int LargeClusterThreshold = 10;
 
     private readonly ControllerTimes _times;
     private readonly MembershipAgent _membership;
     private readonly ILogger _log;
-    private readonly ImmutableArray<ControllerSeat> _seats;
+    private readonly ImmutableArray<ControllerSeat> _runners;
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task _loop;
     private volatile bool _isHosting;
     private volatile bool _isLeaving;
-    private volatile bool _isToldToStop;
-    private volatile bool _isOver;
+    private volatile bool _isGracefulStop;
+    private volatile bool _isDisposed;
 
     public ControllerHost(
         ImmutableArray<ControllerSetup> setups,
@@ -34,12 +40,15 @@ internal sealed class ControllerHost : IAsyncDisposable
         StoreAddress store,
         ControllerTimes times,
         IServiceScopeFactory scopes,
-        EventWriter chronicle,
+        EventWriter events,
         ILogger log
     )
     {
-        (_membership, _times, _log, Store) = (membership, times, log, new ControllerStore(store));
-        _seats =
+        _membership = membership;
+        _times = times;
+        _log = log;
+        Store = new ControllerStore(store);
+        _runners =
         [
             .. setups.Select(setup => new ControllerSeat(
                 setup,
@@ -52,45 +61,55 @@ internal sealed class ControllerHost : IAsyncDisposable
                 log
             )
             {
-                Came = (term, why) => chronicle.Note(db => NoteAsync(store, db, setup.Plan, term, why)),
+                Came = (term, reason) => events.Note(db => RecordTakeoverAsync(store, db, setup.Plan, term, reason)),
             }),
         ];
         _loop = Task.Run(RunAsync);
-        _ = WakeAtEndAsync();
+        _ = WakeWhenIncarnationEndsAsync();
     }
 
     public ControllerStore Store { get; }
 
-    /// <summary>As they were read last; those of other programs among them.</summary>
+    /// <summary>
+    /// The controllers' rows as last read, including those of controllers that only other applications have.
+    /// </summary>
     public ImmutableArray<ControllerRow> Rows { get; private set; } = [];
 
-    /// <summary>How long a switch waits for its end: somewhat longer than work may take to end.</summary>
+    /// <summary>
+    /// How long a switch waits for its result. It is somewhat longer than the time that work has to stop.
+    /// </summary>
     public TimeSpan SwitchWithin => _times.SwitchWithin * 1.2;
 
-    /// <summary>This node is a member, and does not leave.</summary>
+    /// <summary>
+    /// Whether this node may run controllers: hosting has begun, and the node is a member that is not leaving.
+    /// </summary>
     private bool MayHost =>
         _isHosting
         && !_isLeaving
         && !_membership.Ended.IsCompleted
         && _membership.Snapshot.Find(_membership.Self.Id) is { State: IncarnationState.Up };
 
-    /// <summary>For the diagnostics.</summary>
+    /// <summary>
+    /// A warning for each controller that is not running because it waits for a node that is not a member.
+    /// </summary>
     public IEnumerable<string> Warnings =>
-        from seat in _seats
-        join row in Rows on seat.Plan.Name equals row.Name
+        from runner in _runners
+        join row in Rows on runner.Plan.Name equals row.Name
         where
-            seat.Plan.WaitsForItsNode(row, _membership.Snapshot)
+            runner.Plan.WaitsForItsNode(row, _membership.Snapshot)
             && !_membership.Snapshot.Members.Any(entry => entry.Name == row.Node)
-        select $"The controller {row.Name} runs nowhere: by Cluster:Failover it waits for {row.Node}. Start that node, or switch it.";
+        select $"The controller {row.Name} runs nowhere: by Cluster:Failover it waits for {row.Node}. "
+            + "Start that node, or switch it.";
 
-    /// <summary>How things stand, for people.</summary>
+    /// <summary>Returns the holder, fencing token and order of succession of each controller, for operators.</summary>
     public ImmutableArray<SingletonStatus> Status()
     {
-        var (rows, snapshot) = (Rows, _membership.Snapshot);
+        var rows = Rows;
+        var snapshot = _membership.Snapshot;
         return
         [
-            .. _seats
-                .Select(seat => seat.Plan)
+            .. _runners
+                .Select(runner => runner.Plan)
                 .Select(plan =>
                     (Plan: plan, Row: rows.FirstOrDefault(r => r.Name == plan.Name) ?? new ControllerRow(plan.Name))
                 )
@@ -103,106 +122,130 @@ internal sealed class ControllerHost : IAsyncDisposable
         ];
     }
 
-    /// <summary>Until this call it only reads where the controllers run.</summary>
+    /// <summary>Allows controllers to run on this node. Before this call, the host only reads where they run.</summary>
     public void BeginHosting()
     {
         _isHosting = true;
         Wake();
     }
 
-    /// <summary>Looks at the store now.</summary>
+    /// <summary>Makes the loop read the database immediately.</summary>
     public void Wake()
     {
         if (_wake.CurrentCount == 0)
             _wake.Release();
     }
 
-    /// <summary>Ends all work here and lets others begin. Work that does not end is left to <see cref="DisposeAsync"/> after a while.</summary>
-    /// <param name="isToldToStop">By an operator, and not for a fault.</param>
+    /// <summary>
+    /// Stops all controllers on this node and releases them to other nodes. After a timeout, work that has not stopped
+    /// is left to <see cref="DisposeAsync"/>.
+    /// </summary>
+    /// <param name="isToldToStop">True if an operator stops the node, false if it stops because of a failure.</param>
     public async Task LeaveAsync(bool isToldToStop)
     {
-        _isToldToStop = isToldToStop;
+        _isGracefulStop = isToldToStop;
         _isLeaving = true;
         Wake();
         await Task.WhenAny(_left.Task, _loop, Task.Delay(_times.SwitchWithin)).ConfigureAwait(false);
     }
 
-    /// <summary>Nothing runs any more when this returns.</summary>
+    /// <summary>Stops the loop and ends all terms. No controller runs on this node when the call returns.</summary>
     public async ValueTask DisposeAsync()
     {
-        _isOver = true;
+        _isDisposed = true;
         Wake();
         await _loop.ConfigureAwait(false);
-        await Task.WhenAll(_seats.Select(seat => seat.EndAsync())).ConfigureAwait(false);
+        await Task.WhenAll(_runners.Select(runner => runner.EndAsync())).ConfigureAwait(false);
         await Store.DisposeAsync().ConfigureAwait(false);
     }
 
     private async Task RunAsync()
     {
-        while (!_isOver)
+        while (!_isDisposed)
         {
-            var isDone = false;
+            var shouldPause = false;
             try
             {
-                isDone = !await TurnAsync().ConfigureAwait(false);
+                shouldPause = !await PollAsync().ConfigureAwait(false);
 
-                // It goes on reading, so that the proxies of singleton actors find the next host.
-                if (isDone && _isLeaving && _seats.All(seat => seat.IsIdle))
+                // The loop keeps polling after that, so that the proxies of singleton actors find the next host.
+                if (shouldPause && _isLeaving && _runners.All(runner => runner.IsIdle))
                     _left.TrySetResult();
             }
             catch (StoreUnavailableException)
             {
-                isDone = true; // The node tells of it. Terms end by themselves, and whoever leaves cannot give back its rows.
-                if (_isLeaving && _seats.All(seat => seat.Stop()))
+                // The membership agent reports the outage. Terms expire by themselves, and a leaving node cannot
+                // release its rows.
+                shouldPause = true;
+                if (_isLeaving && _runners.All(runner => runner.Stop()))
                     return;
             }
             catch (Exception cause)
             {
                 _log.LookFailed(cause);
-                isDone = true;
+                shouldPause = true;
             }
-            if (!isDone)
+            if (!shouldPause)
                 continue;
-            var isOneOfMany = _membership.Snapshot.Members.Count() > ManyAbove && _seats.All(seat => seat.IsIdle);
-            await _wake.WaitAsync(Beat.Until(_times.LookEvery * (isOneOfMany ? 2 : 1))).ConfigureAwait(false);
+            var isIdleInLargeCluster =
+                _membership.Snapshot.Members.Count() > LargeClusterThreshold && _runners.All(runner => runner.IsIdle);
+            await _wake.WaitAsync(Beat.Until(_times.LookEvery * (isIdleInLargeCluster ? 2 : 1))).ConfigureAwait(false);
         }
     }
 
-    /// <summary>One look and a step of each; true if the next should follow at once.</summary>
-    private async Task<bool> TurnAsync()
+    /// <summary>
+    /// Reads the rows once and takes one step for each controller. Returns true if the next poll should follow
+    /// immediately.
+    /// </summary>
+    private async Task<bool> PollAsync()
     {
         var rows = await Store.ReadAsync().ConfigureAwait(false);
         Rows = rows;
-        var goesOn = false;
-        foreach (var seat in _seats)
+        var shouldPollAgain = false;
+        foreach (var runner in _runners)
         {
-            var row = rows.FirstOrDefault(r => r.Name == seat.Plan.Name);
-            var (mayHost, isHost) = (MayHost && !seat.IsUnfit, row?.Hosts.Contains(_membership.Self.Id) == true);
-            if (mayHost && !isHost)
-                goesOn |= await Store.EnterAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
-            if (!mayHost && isHost)
-                goesOn |= await Store.LeaveAsync(seat.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            var row = rows.FirstOrDefault(r => r.Name == runner.Plan.Name);
+            var mayHost = MayHost && !runner.IsUnfit;
+            var isRegistered = row?.Hosts.Contains(_membership.Self.Id) == true;
+            if (mayHost && !isRegistered)
+                shouldPollAgain |= await Store.EnterAsync(runner.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
+            if (!mayHost && isRegistered)
+                shouldPollAgain |= await Store.LeaveAsync(runner.Plan.Name, _membership.Self.Id).ConfigureAwait(false);
             if (row is not null)
-                goesOn |= await seat.TurnAsync(row, _membership.Snapshot, mayHost, _isToldToStop).ConfigureAwait(false);
+                shouldPollAgain |= await runner
+                    .TurnAsync(row, _membership.Snapshot, mayHost, _isGracefulStop)
+                    .ConfigureAwait(false);
         }
-        return goesOn;
+        return shouldPollAgain;
     }
 
-    private async Task NoteAsync(StoreAddress store, StoreSession db, ControllerPlan plan, long term, string why)
+    /// <summary>Records for operators that this node has taken over a controller, and why.</summary>
+    private async Task RecordTakeoverAsync(
+        StoreAddress store,
+        StoreSession db,
+        ControllerPlan plan,
+        long term,
+        string reason
+    )
     {
         var node = _membership.Self.Name;
         await new HomeTable(store, db, HomeTable.Controller)
-            .WriteAsync(new Home(plan.Name, node, _membership.Self.Id, why))
+            .WriteAsync(new Home(plan.Name, node, _membership.Self.Id, reason))
             .ConfigureAwait(false);
         if (term > 1 && !plan.AlwaysFailsOver)
             await new EventTable(store, db)
                 .AddAsync(
-                    new($"term-{plan.Name}-{term}", ClusterEvent.Failover, node, $"{plan.Name} runs on {node}: {why}")
+                    new(
+                        $"term-{plan.Name}-{term}",
+                        ClusterEvent.Failover,
+                        node,
+                        $"{plan.Name} runs on {node}: {reason}"
+                    )
                 )
                 .ConfigureAwait(false);
     }
 
-    private async Task WakeAtEndAsync()
+    private async Task WakeWhenIncarnationEndsAsync()
     {
         await _membership.Ended.ConfigureAwait(false);
         Wake();

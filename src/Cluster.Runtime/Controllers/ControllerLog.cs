@@ -2,46 +2,59 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>Log lines of controllers, ids 1100 to 1199.</summary>
+/// <summary>
+/// The log lines of controllers, with ids 1100 to 1199. A term is one run of a controller on one node.
+/// </summary>
+/// <remarks>Log filters may match the event names, so those never change.</remarks>
 internal static partial class ControllerLog
 {
-    [LoggerMessage(1101, LogLevel.Information, "Controller {Name} begins term {Token} here")]
+    [LoggerMessage(1101, LogLevel.Information, "Controller {Name} begins term {Token} here", EventName = "Begins")]
     public static partial void Begins(this ILogger log, string name, long token);
 
-    [LoggerMessage(1102, LogLevel.Information, "Controller {Name} has ended term {Token} here")]
+    [LoggerMessage(1102, LogLevel.Information, "Controller {Name} has ended term {Token} here", EventName = "Ended")]
     public static partial void Ended(this ILogger log, string name, long token);
 
     [LoggerMessage(
         1103,
         LogLevel.Warning,
-        "Controller {Name} loses term {Token}: it could not be renewed, or is another node's"
+        "Controller {Name} loses term {Token}: it could not be renewed, or another node holds it",
+        EventName = "Loses"
     )]
     public static partial void Loses(this ILogger log, string name, long token);
 
-    [LoggerMessage(1104, LogLevel.Error, "Controller {Name} failed; it restarts in {Pause}")]
+    [LoggerMessage(1104, LogLevel.Error, "Controller {Name} failed; it restarts in {Pause}", EventName = "Failed")]
     public static partial void Failed(this ILogger log, Exception cause, string name, TimeSpan pause);
 
     [LoggerMessage(
         1105,
         LogLevel.Warning,
-        "Controller {Name} has ended by itself; it restarts in {Pause}. Work that has nothing to do should wait for its CancellationToken"
+        "Controller {Name} has ended by itself; it restarts in {Pause}. "
+            + "Work that has nothing to do should wait for its CancellationToken"
     )]
     public static partial void EndedByItself(this ILogger log, string name, TimeSpan pause);
 
     [LoggerMessage(
         1106,
         LogLevel.Warning,
-        "Controller {Name} does not end, {Seconds:0} s after it was told to. Nobody else begins before it has"
+        "Controller {Name} has not stopped {Seconds:0} s after it was asked to. No other node starts it until it has",
+        EventName = "DoesNotEnd"
     )]
     public static partial void DoesNotEnd(this ILogger log, string name, double seconds);
 
     [LoggerMessage(
         1108,
         LogLevel.Warning,
-        "Controller {Name} runs nowhere: its hosts are {Hosts}, and none of them is a member. Start one, or correct Cluster:Controllers:{Name}:Hosts"
+        "Controller {Name} runs nowhere: its hosts are {Hosts}, and none of them is a member. "
+            + "Start one, or correct Cluster:Controllers:{Name}:Hosts",
+        EventName = "NobodyMay"
     )]
     public static partial void NobodyMay(this ILogger log, string name, string hosts);
 
-    [LoggerMessage(1107, LogLevel.Error, "A check of the controllers failed and will be retried")]
+    [LoggerMessage(
+        1107,
+        LogLevel.Error,
+        "A check of the controllers failed and will be retried",
+        EventName = "LookFailed"
+    )]
     public static partial void LookFailed(this ILogger log, Exception cause);
 }

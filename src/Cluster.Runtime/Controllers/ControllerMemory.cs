@@ -3,8 +3,14 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>What a host has seen of a controller so far, in elapsed time of its own.</summary>
-/// <remarks>Not thread-safe. A host that was frozen meanwhile errs on no side: what it read before still stands, or the store refuses what it does.</remarks>
+/// <summary>
+/// Tracks what this node has observed of one controller: how long its row has been unchanged or free, and how long each
+/// candidate host has been up. All times are this node's elapsed time.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. A process pause is harmless: either the row that was read before the pause is still current, or the
+/// database rejects the change that is based on it.
+/// </remarks>
 internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes times)
 {
     private readonly Dictionary<long, TimeSpan> _upSince = [];
@@ -14,33 +20,44 @@ internal sealed class ControllerMemory(ControllerPlan plan, ControllerTimes time
     private TimeSpan _changedAt;
     private TimeSpan? _freeSince;
 
-    private bool MayBeOld => _row is { Token: > 0 } row && row.Timeline != _timeline;
+    /// <inheritdoc cref="ControllerSight.MayBeOld" />
+    private bool MayBeStale => _row is { Token: > 0 } row && row.Timeline != _timeline;
 
-    /// <summary>Takes in what was just read.</summary>
+    /// <summary>Records a row that was just read.</summary>
     /// <param name="row">The controller's row.</param>
-    /// <param name="snapshot">The members' rows.</param>
-    /// <param name="timeline">Of the database that it was read from.</param>
-    /// <param name="now">Elapsed time, taken after the answer had come: earlier, the row could have changed since.</param>
+    /// <param name="snapshot">The membership snapshot.</param>
+    /// <param name="timeline">
+    /// The timeline of the database that the row was read from. It changes with a failover.
+    /// </param>
+    /// <param name="now">
+    /// The elapsed time, taken after the read has returned. With an earlier time, the row could have changed since.
+    /// </param>
     public void Saw(ControllerRow row, MembershipSnapshot snapshot, string timeline, TimeSpan now)
     {
-        // A wish is no sign of life of the holder. Another database may have gone back to a row that stood there long ago.
+        // A move request (the column wanted) does not show that the holder is alive, so it does not count as a change.
+        // A new timeline does, because a promoted standby may have gone back to a much older row.
         if (_row is null || (row.Token, row.Renewal) != (_row.Token, _row.Renewal) || timeline != _timeline)
-            (_changedAt, _freeSince) = (now, null);
-        (_row, _timeline) = (row, timeline);
-        _freeSince = ControllerRule.IsFree(row, now - _changedAt, snapshot, times, MayBeOld) ? _freeSince ?? now : null;
+        {
+            _changedAt = now;
+            _freeSince = null;
+        }
+        _row = row;
+        _timeline = timeline;
+        var isFree = ControllerRule.IsFree(row, now - _changedAt, snapshot, times, MayBeStale);
+        _freeSince = isFree ? _freeSince ?? now : null;
         _succession = plan.Succession(snapshot, row);
-        foreach (var gone in _upSince.Keys.Except(_succession.Select(entry => entry.Id)).ToList())
-            _upSince.Remove(gone);
+        foreach (var departedId in _upSince.Keys.Except(_succession.Select(entry => entry.Id)).ToList())
+            _upSince.Remove(departedId);
         foreach (var incarnation in _succession)
             _upSince.TryAdd(incarnation.Id, now);
     }
 
-    /// <summary>What the rule is asked with. <see cref="Saw"/> comes before.</summary>
+    /// <summary>Returns the input for <see cref="ControllerRule"/>. Call <see cref="Saw"/> first.</summary>
     public ControllerSight Sight(long self, bool mayHost, OwnTerm? own, TimeSpan now) =>
         new()
         {
             Row = _row!,
-            MayBeOld = MayBeOld,
+            MayBeOld = MayBeStale,
             Self = self,
             MayHost = mayHost,
             FreeFor = now - _freeSince,

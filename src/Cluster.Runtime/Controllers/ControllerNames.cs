@@ -5,35 +5,43 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>Names of controllers, by which operators and the store know them.</summary>
+/// <summary>Derives and validates the names by which operators and the database know controllers.</summary>
 internal static class ControllerNames
 {
-    /// <summary><c>NightlyReport</c> is <c>nightly-report</c>.</summary>
-    public static string Of(Type work)
+    /// <summary>Returns a type's name in kebab case: <c>NightlyReport</c> becomes <c>nightly-report</c>.</summary>
+    public static string Of(Type type)
     {
         var name = new StringBuilder();
-        for (var i = 0; i < work.Name.Length; i++)
+        for (var i = 0; i < type.Name.Length; i++)
         {
-            // A word begins at a capital behind a small letter, and at the last capital of several: HTTPProbe is http-probe.
-            if (
-                i > 0
-                && char.IsUpper(work.Name[i])
-                && (!char.IsUpper(work.Name[i - 1]) || (i + 1 < work.Name.Length && char.IsLower(work.Name[i + 1])))
-            )
+            if (StartsNewWord(type.Name, i))
                 name.Append('-');
-            name.Append(char.ToLowerInvariant(work.Name[i]));
+            name.Append(char.ToLowerInvariant(type.Name[i]));
         }
         return name.ToString();
     }
 
-    /// <summary>What is wrong with a controller, one line each.</summary>
-    public static IEnumerable<string> Faults(string name, ControllerOptions options, IEnumerable<string> others)
+    /// <summary>Returns one line for each error in a controller's name or options.</summary>
+    public static IEnumerable<string> Faults(string name, ControllerOptions options, IEnumerable<string> otherNames)
     {
         if (!PlainName.Is(name))
             yield return $"WithController: the name is '{name}'; {PlainName.Mend}.";
-        if (others.Contains(name, StringComparer.OrdinalIgnoreCase))
+        if (otherNames.Contains(name, StringComparer.OrdinalIgnoreCase))
             yield return $"WithController: there are two controllers named '{name}'; give one of them another name.";
-        foreach (var twice in options.HostList.CountBy(h => h).Where(h => h.Value > 1))
-            yield return $"Cluster:Controllers:{name}:Hosts is '{options.Hosts}', which has '{twice.Key}' {twice.Value} times; name each node once.";
+        foreach (var duplicate in options.HostList.CountBy(h => h).Where(h => h.Value > 1))
+            yield return $"Cluster:Controllers:{name}:Hosts is '{options.Hosts}', "
+                + $"which has '{duplicate.Key}' {duplicate.Value} times; name each node once.";
+    }
+
+    /// <summary>
+    /// A word starts at a capital after any other character, and at the last of several capitals: <c>HTTPProbe</c>
+    /// becomes <c>http-probe</c>.
+    /// </summary>
+    private static bool StartsNewWord(string name, int index)
+    {
+        if (index == 0 || !char.IsUpper(name[index]))
+            return false;
+        var isBeforeLowerCase = index + 1 < name.Length && char.IsLower(name[index + 1]);
+        return !char.IsUpper(name[index - 1]) || isBeforeLowerCase;
     }
 }

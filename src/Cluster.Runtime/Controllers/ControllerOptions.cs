@@ -7,8 +7,8 @@ namespace ActorCluster.Controller;
 public sealed class ControllerOptions
 {
     /// <summary>
-    /// Names of the nodes that may run it, the preferred one first, separated by commas; empty, the default: all, the oldest
-    /// first.
+    /// The names of the nodes that may run the controller, separated by commas, the preferred one first. Empty, the
+    /// default, allows all nodes and prefers the oldest.
     /// </summary>
     public string Hosts { get; set; } = "";
 

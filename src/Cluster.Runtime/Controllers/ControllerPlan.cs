@@ -6,77 +6,101 @@ using ActorCluster.Settings;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>Who may run a controller, and who comes next.</summary>
-/// <param name="Name">Of the controller.</param>
-/// <param name="Hosts">Node names in order of preference; empty: every member, by its mode and the cluster's <see cref="FailoverOptions"/>.</param>
-/// <param name="Mode">Which of them is wanted.</param>
+/// <summary>The placement policy of a controller: which nodes may run it, and in which order they take over.</summary>
+/// <param name="Name">The controller's name.</param>
+/// <param name="Hosts">
+/// Node names in order of preference. If it is empty, every member may run the controller, ordered by its
+/// <see cref="NodeMode"/> and the cluster's <see cref="FailoverOptions"/>.
+/// </param>
+/// <param name="Mode">Which host is preferred while several are up.</param>
 internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts, SingletonMode Mode)
 {
-    /// <summary>Also where fail-over is off: somebody must tell of the loss.</summary>
+    /// <summary>
+    /// Whether the controller fails over even if failover is disabled, because some node must report the loss of
+    /// another.
+    /// </summary>
     public bool AlwaysFailsOver { get; init; }
 
+    /// <summary>
+    /// Returns the effective mode. A controller without hosts or a mode of its own uses the cluster's.
+    /// </summary>
     public SingletonMode ModeIn(MembershipSnapshot snapshot) =>
         Hosts.IsEmpty && Mode == SingletonMode.Sticky ? snapshot.Live.Options.Failover.Mode : Mode;
 
-    /// <summary>A host of a lower tier gets it at once, whatever the mode.</summary>
-    public int TierOf(Incarnation incarnation) =>
-        !Hosts.IsEmpty ? 0
-        : incarnation.FreeBy is not null ? 2
-        : incarnation.Mode == NodeMode.Controller ? 0
-        : 1;
+    /// <summary>
+    /// Returns a host's priority tier: 0 in controller mode, 2 if it drains or is a front end, and 1 otherwise. With
+    /// explicit hosts, all are in tier 0. A host of a lower tier takes over at once, whatever the mode.
+    /// </summary>
+    public int TierOf(Incarnation incarnation)
+    {
+        if (!Hosts.IsEmpty)
+            return 0;
+        if (incarnation.FreeBy is not null)
+            return 2;
+        return incarnation.Mode == NodeMode.Controller ? 0 : 1;
+    }
 
-    /// <summary>Members that may run it now, the one that should first.</summary>
+    /// <summary>Returns the members that may run the controller now, the preferred one first.</summary>
     public ImmutableArray<Incarnation> Succession(MembershipSnapshot snapshot, ControllerRow row)
     {
         var order = Hosts.IsEmpty ? CommaList.Split(snapshot.Live.Options.Failover.Prefer) : Hosts;
         var hosts = snapshot
-            .Members.Where(entry => row.Hosts.Contains(entry.Id) && (Hosts.IsEmpty || Hosts.Contains(entry.Name)))
+            .Members.Where(member => row.Hosts.Contains(member.Id) && (Hosts.IsEmpty || Hosts.Contains(member.Name)))
             .OrderBy(TierOf)
-            .ThenBy(entry => Hosts.IsEmpty && entry.Has(Incarnation.NoLan));
-        return
-        [
-            .. ModeIn(snapshot) == SingletonMode.LastOnline
-                ? hosts.ThenByDescending(entry => entry.Ordinal)
-                : hosts.ThenBy(entry =>
-                    order.IndexOf(entry.Name, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var at
-                        ? at
-                        : order.Length
-                ),
-        ];
+            .ThenBy(member => Hosts.IsEmpty && member.Has(Incarnation.NoLan));
+        return ModeIn(snapshot) == SingletonMode.LastOnline
+            ? [.. hosts.ThenByDescending(member => member.Ordinal)]
+            : [.. hosts.ThenBy(PositionInOrder)];
+
+        // Nodes that the order does not name come last.
+        int PositionInOrder(Incarnation host) =>
+            order.IndexOf(host.Name, 0, StringComparer.OrdinalIgnoreCase) is >= 0 and var index ? index : order.Length;
     }
 
-    /// <summary>Whether it waits for a node that stops in good order.</summary>
+    /// <summary>
+    /// Whether the controller waits for its node to return after a graceful stop, instead of failing over.
+    /// </summary>
     public bool WaitsAfterStop(MembershipSnapshot snapshot) =>
         !AlwaysFailsOver && snapshot.Live.Options.Failover is not { Enabled: true, AtShutdown: true };
 
-    /// <summary>Whether others must leave it to the node that had it last, however free it is, unless they are wanted. Nobody waits for a worker while a node is in controller mode.</summary>
-    public bool WaitsForItsNode(ControllerRow row, MembershipSnapshot snapshot) =>
-        row.Node.Length > 0
-        && (
-            row.IncarnationId == 0
-                ? WaitsAfterStop(snapshot)
-                : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled
-        )
-        && (
-            !Hosts.IsEmpty
+    /// <summary>
+    /// Whether the controller is reserved for the node that ran it last. Other nodes then do not take it, even if it is
+    /// free, unless a move to them was requested.
+    /// </summary>
+    public bool WaitsForItsNode(ControllerRow row, MembershipSnapshot snapshot)
+    {
+        if (row.Node.Length == 0)
+            return false;
+        var wasReleased = row.IncarnationId == 0;
+        var isFailoverOff = wasReleased
+            ? WaitsAfterStop(snapshot)
+            : !AlwaysFailsOver && !snapshot.Live.Options.Failover.Enabled;
+        if (!isFailoverOff)
+            return false;
+        // The controller does not wait for a worker while a member is in controller mode.
+        return !Hosts.IsEmpty
             || snapshot.Live.Options.Modes.GetValueOrDefault(row.Node) == NodeMode.Controller
-            || !snapshot.Members.Any(entry => TierOf(entry) == 0)
-        );
+            || !snapshot.Members.Any(member => TierOf(member) == 0);
+    }
 
-    /// <summary>Why a node gets it, for people.</summary>
-    /// <param name="taker">The node.</param>
-    /// <param name="row">As it was before.</param>
-    /// <param name="snapshot">The members' rows.</param>
-    public string WhyTo(Incarnation taker, ControllerRow row, MembershipSnapshot snapshot) =>
-        row.Token == 0 ? "it was the first that could run it"
-        : row.Wanted == taker.Name
-            ? (
-                Hosts.IsEmpty && taker.Mode == NodeMode.Controller
-                    ? "it is in controller mode"
-                    : "it was switched, given back, or its node is draining"
-            )
-        : row.IncarnationId == 0 ? "its node had stopped, or could not start it"
-        : snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } former
-            ? $"{former.Name} is down: {former.DownReason}"
-        : $"{row.Node} did not renew its term";
+    /// <summary>Explains to operators why a node takes over the controller.</summary>
+    /// <param name="newHolder">The node that takes over.</param>
+    /// <param name="row">The controller's row before the takeover.</param>
+    /// <param name="snapshot">The membership snapshot.</param>
+    public string WhyTo(Incarnation newHolder, ControllerRow row, MembershipSnapshot snapshot)
+    {
+        if (row.Token == 0)
+            return "it was the first that could run it";
+        if (row.Wanted == newHolder.Name)
+        {
+            return Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller
+                ? "it is in controller mode"
+                : "it was switched, given back, or its node is draining";
+        }
+        if (row.IncarnationId == 0)
+            return "its node had stopped, or could not start it";
+        return snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } previous
+            ? $"{previous.Name} is down: {previous.DownReason}"
+            : $"{row.Node} did not renew its term";
+    }
 }

@@ -2,14 +2,21 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>Who runs a controller, by the store's word, which alone counts.</summary>
-/// <param name="Name">Of the controller.</param>
-/// <param name="Node">Name of the node that holds it, or that it waits for; empty for nobody.</param>
-/// <param name="IncarnationId">The incarnation that holds it; 0 for none.</param>
-/// <param name="Token">Number of the last term that began; 0 before the first.</param>
-/// <param name="Renewal">Changes with each taking, renewal and release. Only whether it changes says something.</param>
-/// <param name="Wanted">Name of the node that it is to go to; empty for none.</param>
-/// <param name="Timeline">Of the database when the last term began or was renewed.</param>
+/// <summary>
+/// A controller's row in the database, which is the only authority on which node runs it. A term is one run of the
+/// controller on one node.
+/// </summary>
+/// <param name="Name">The controller's name.</param>
+/// <param name="Node">The name of the node that holds the controller, or that it waits for; empty for none.</param>
+/// <param name="IncarnationId">The incarnation that holds the controller; 0 for none.</param>
+/// <param name="Token">The fencing token of the last term that began; 0 before the first.</param>
+/// <param name="Renewal">
+/// A counter that changes with each takeover, renewal and release. Only the change matters, not the value.
+/// </param>
+/// <param name="Wanted">The name of the node that the controller should move to; empty if no move is requested.</param>
+/// <param name="Timeline">
+/// The database's timeline when the last term began or was renewed. It changes with a failover.
+/// </param>
 internal sealed record ControllerRow(
     string Name,
     string Node = "",
@@ -23,9 +30,15 @@ internal sealed record ControllerRow(
     /// <summary>The incarnations that have the controller and are ready to run it.</summary>
     public ImmutableArray<long> Hosts { get; init; } = [];
 
-    /// <summary>More terms than begin in the moments that a standby may lack.</summary>
-    private const int LostMax = 1_000;
+    /// <summary>
+    /// The jump in the token after a database failover. It exceeds the number of terms that can begin in the moments
+    /// that a standby may have missed.
+    /// </summary>
+    private const int TokenJumpAfterFailover = 1_000;
 
-    /// <summary>Number of the next term. A standby that has taken the database's place may not know the last ones, whose numbers must not come again.</summary>
-    public long NextToken(string timeline) => Token + (Token == 0 || Timeline == timeline ? 1 : LostMax);
+    /// <summary>
+    /// Returns the fencing token of the next term. A promoted standby may not know the last terms, whose tokens must
+    /// not be reused, so the token jumps if the timeline has changed.
+    /// </summary>
+    public long NextToken(string timeline) => Token + (Token == 0 || Timeline == timeline ? 1 : TokenJumpAfterFailover);
 }

@@ -3,109 +3,134 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>What a host does about a controller. Every host goes by the same rule; the store lets only one of them take the row.</summary>
+/// <summary>
+/// The pure rules that decide what a node does about a controller. All nodes apply the same rules, and the database
+/// lets only one of them take the controller's row.
+/// </summary>
 internal static class ControllerRule
 {
-    public static ControllerStep Next(ControllerSight sight, SingletonMode mode, ControllerTimes times)
+    /// <summary>Returns the step that this node takes next.</summary>
+    public static ControllerStep Next(ControllerSight observed, SingletonMode mode, ControllerTimes times)
     {
-        var isMine = sight.Row.IncarnationId == sight.Self;
-        if (sight.Own is { } own && !(isMine && sight.Row.Token == own.Token))
+        var rowNamesSelf = observed.Row.IncarnationId == observed.Self;
+        if (observed.Own is { } ownTerm && !(rowNamesSelf && observed.Row.Token == ownTerm.Token))
         {
-            // Nobody begins here before what ran here has ended.
-            if (!own.HasEnded)
+            // The row no longer names this node's term. No new term starts here until the old work has ended.
+            if (!ownTerm.HasEnded)
                 return ControllerStep.Lose;
         }
-        else if (sight.Own is { } held)
+        else if (observed.Own is { } held)
         {
-            return Holding(sight, held, mode, times);
+            return NextAsHolder(observed, held, mode, times);
         }
-        if (!sight.MayHost)
-            return isMine ? ControllerStep.Release : ControllerStep.Wait;
-        // Mine, and nothing runs: the answer to the taking was lost.
-        return (isMine && !sight.MayBeOld) || (RankOf(sight) is { } rank && sight.FreeFor >= rank * times.Patience)
-            ? ControllerStep.Take
-            : ControllerStep.Wait;
+        if (!observed.MayHost)
+            return rowNamesSelf ? ControllerStep.Release : ControllerStep.Wait;
+        // The row names this node although nothing runs here, so the reply to its takeover was lost.
+        if (rowNamesSelf && !observed.MayBeOld)
+            return ControllerStep.Take;
+        var isThisNodesTurn = RankOf(observed) is { } rank && observed.FreeFor >= rank * times.Patience;
+        return isThisNodesTurn ? ControllerStep.Take : ControllerStep.Wait;
     }
 
-    /// <summary>Whether nobody can run it by this row.</summary>
-    /// <param name="row">As it was read last.</param>
-    /// <param name="stillFor">For how long it has been so.</param>
-    /// <param name="snapshot">What the store says of its holder.</param>
-    /// <param name="times">When it counts.</param>
-    /// <param name="mayBeOld"><see cref="ControllerSight.MayBeOld"/>.</param>
+    /// <summary>Whether the row proves that no node can still be running the controller.</summary>
+    /// <param name="row">The row as last read.</param>
+    /// <param name="unchangedFor">How long the row has been unchanged.</param>
+    /// <param name="snapshot">The membership snapshot, which shows whether the holder has crashed.</param>
+    /// <param name="times">The times after which a row counts as free.</param>
+    /// <param name="mayBeOld">See <see cref="ControllerSight.MayBeOld"/>.</param>
     public static bool IsFree(
         ControllerRow row,
-        TimeSpan stillFor,
+        TimeSpan unchangedFor,
         MembershipSnapshot snapshot,
         ControllerTimes times,
         bool mayBeOld
-    ) =>
-        stillFor >= times.TakenAfter
-        || (!mayBeOld && row.IncarnationId == 0)
-        // A holder that was downed for another reason may still be running, and not know it yet.
-        || (
-            !mayBeOld
-            && stillFor >= times.DeadAfter
-            && snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } incarnation
-            && DownReasons.IsCrash(incarnation.DownReason)
-        );
-
-    /// <summary>Where it would be better than here; null for nowhere.</summary>
-    public static HostSight? Preferred(ControllerSight sight, SingletonMode mode, ControllerTimes times)
+    )
     {
-        if (sight.Own is not { } own || sight.Succession.IsEmpty)
+        if (unchangedFor >= times.TakenAfter)
+            return true;
+        if (mayBeOld)
+            return false;
+        if (row.IncarnationId == 0)
+            return true;
+        // Only a crash counts. A holder that was downed for another reason may still be running, and not know it yet.
+        return unchangedFor >= times.DeadAfter
+            && snapshot.Find(row.IncarnationId) is { State: IncarnationState.Down } holder
+            && DownReasons.IsCrash(holder.DownReason);
+    }
+
+    /// <summary>Returns the host that this node should hand the controller to; null if it should keep it.</summary>
+    public static HostSight? Preferred(ControllerSight observed, SingletonMode mode, ControllerTimes times)
+    {
+        if (observed.Own is not { } ownTerm || observed.Succession.IsEmpty)
             return null;
-        if (sight.Succession[0].Tier < sight.Succession.FirstOrDefault(h => h.IncarnationId == sight.Self)?.Tier)
-            return own.HeldFor >= times.KnownAfter ? sight.Succession[0] : null;
+        if (
+            observed.Succession[0].Tier
+            < observed.Succession.FirstOrDefault(host => host.IncarnationId == observed.Self)?.Tier
+        )
+            return ownTerm.HeldFor >= times.KnownAfter ? observed.Succession[0] : null;
         return mode switch
         {
-            // Whoever was chosen by a switch keeps it for as long.
-            SingletonMode.PreferFirst when sight.GivesBack && own.HeldFor >= times.SettledAfter => sight
-                .Succession.TakeWhile(h => h.IncarnationId != sight.Self)
-                .FirstOrDefault(h => h.UpFor >= times.SettledAfter),
-            // One that was there already when this host took over was passed by then.
+            // A node that was chosen by a switch keeps the controller for the same settling time.
+            SingletonMode.PreferFirst when observed.GivesBack && ownTerm.HeldFor >= times.SettledAfter => observed
+                .Succession.TakeWhile(host => host.IncarnationId != observed.Self)
+                .FirstOrDefault(host => host.UpFor >= times.SettledAfter),
+            // A host that was already up when this node took over was passed over then, so only a newer one counts.
             SingletonMode.LastOnline
-                when sight.Succession[0] is var last && last.IncarnationId != sight.Self && last.UpFor < own.HeldFor =>
-                last,
+                when observed.Succession[0] is var last
+                    && last.IncarnationId != observed.Self
+                    && last.UpFor < ownTerm.HeldFor => last,
             _ => null,
         };
     }
 
-    private static ControllerStep Holding(ControllerSight sight, OwnTerm own, SingletonMode mode, ControllerTimes times)
+    /// <summary>Returns the next step of the node that holds the controller.</summary>
+    private static ControllerStep NextAsHolder(
+        ControllerSight observed,
+        OwnTerm ownTerm,
+        SingletonMode mode,
+        ControllerTimes times
+    )
     {
-        var wanted = sight.Row.Wanted;
-        var canGo = wanted.Length > 0 && sight.Succession.Any(h => h.Name == wanted && h.IncarnationId != sight.Self);
-        if (!sight.MayHost || canGo)
+        var requestedNode = observed.Row.Wanted;
+        var canMove =
+            requestedNode.Length > 0
+            && observed.Succession.Any(host => host.Name == requestedNode && host.IncarnationId != observed.Self);
+        if (!observed.MayHost || canMove)
         {
-            if (own.HasEnded)
+            if (ownTerm.HasEnded)
                 return ControllerStep.Release;
-            if (!own.IsToldToStop)
+            if (!ownTerm.IsToldToStop)
                 return ControllerStep.Stop;
         }
-        else if (wanted.Length > 0)
+        else if (requestedNode.Length > 0)
         {
             return ControllerStep.Stay;
         }
-        else if (Preferred(sight, mode, times) is not null)
+        else if (Preferred(observed, mode, times) is not null)
         {
             return ControllerStep.Prefer;
         }
-        else if (own is { HasEnded: true, MayBeginAgain: true })
+        else if (ownTerm is { HasEnded: true, MayBeginAgain: true })
         {
-            return ControllerStep.Take; // A new term, with a number of its own.
+            return ControllerStep.Take; // Restarts the work in a new term, with a new fencing token.
         }
-        // Also while the work ends, so that nobody else begins before.
-        return own.RenewedFor >= times.RenewEvery ? ControllerStep.Renew : ControllerStep.Wait;
+        // The term is also renewed while the work stops, so that no other node starts before it has.
+        return ownTerm.RenewedFor >= times.RenewEvery ? ControllerStep.Renew : ControllerStep.Wait;
     }
 
-    /// <summary>How many are to be let go first; null for whoever may not run it. A host that is wanted is the first, whatever the order.</summary>
-    private static int? RankOf(ControllerSight sight)
+    /// <summary>
+    /// Returns how many hosts may try before this node; null if it may not run the controller. The target of a move
+    /// request comes first, whatever the order of succession.
+    /// </summary>
+    private static int? RankOf(ControllerSight observed)
     {
-        var order = sight
-            .Succession.Where(h => !sight.WaitsForItsNode || h.Name == sight.Row.Node || h.Name == sight.Row.Wanted)
-            .OrderByDescending(h => h.Name == sight.Row.Wanted)
-            .Select(h => h.IncarnationId)
+        var order = observed
+            .Succession.Where(host =>
+                !observed.WaitsForItsNode || host.Name == observed.Row.Node || host.Name == observed.Row.Wanted
+            )
+            .OrderByDescending(host => host.Name == observed.Row.Wanted)
+            .Select(host => host.IncarnationId)
             .ToList();
-        return order.IndexOf(sight.Self) is >= 0 and var rank ? rank : null;
+        return order.IndexOf(observed.Self) is >= 0 and var rank ? rank : null;
     }
 }

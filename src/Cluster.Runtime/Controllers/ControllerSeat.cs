@@ -7,7 +7,10 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>One controller on this node: carries out what <see cref="ControllerRule"/> decides.</summary>
+/// <summary>
+/// Runs one controller on this node. It carries out the steps that <see cref="ControllerRule"/> decides: it takes,
+/// renews and releases the controller's row, and starts and stops its work.
+/// </summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class ControllerSeat(
     ControllerSetup setup,
@@ -20,29 +23,32 @@ internal sealed class ControllerSeat(
     ILogger log
 )
 {
-    private readonly ControllerMemory _memory = new(setup.Plan, times);
-    private readonly RestartPause _pause = new(TimeSpan.FromSeconds(0.5));
+    private readonly ControllerMemory _tracker = new(setup.Plan, times);
+    private readonly RestartPause _restartPause = new(TimeSpan.FromSeconds(0.5));
     private ControllerWork? _work;
     private TimeSpan _renewedAt;
     private TimeSpan _heldSince;
-    private TimeSpan _stopAt;
-    private TimeSpan? _beginsAgainAt;
-    private bool _isMissed;
+    private TimeSpan _stopRequestedAt;
+    private TimeSpan? _restartAt;
+    private bool _hadNoHost;
 
     public ControllerPlan Plan => setup.Plan;
 
+    /// <inheritdoc cref="ControllerSetup.IsUnfit" />
     public bool IsUnfit => setup.IsUnfit?.Invoke() == true;
 
-    /// <summary>Called with the term and the reason when this incarnation takes the controller.</summary>
+    /// <summary>Called with the fencing token and the reason when this incarnation takes over the controller.</summary>
     public Action<long, string>? Came { get; init; }
 
-    /// <summary>Nothing of it runs here.</summary>
+    /// <summary>Whether this node has no term of the controller.</summary>
     public bool IsIdle => _work is null;
 
     private TimeSpan Now => times.Clock.GetElapsedTime(0);
 
-    /// <summary>One step; true if the next should follow at once.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer. The next look at the row tells what came of it.</exception>
+    /// <summary>Takes one step. Returns true if the next should follow immediately.</summary>
+    /// <exception cref="StoreUnavailableException">
+    /// The database did not reply. The next read of the row shows whether the step took effect.
+    /// </exception>
     public async Task<bool> TurnAsync(
         ControllerRow row,
         MembershipSnapshot snapshot,
@@ -51,19 +57,19 @@ internal sealed class ControllerSeat(
     )
     {
         var now = Now;
-        _memory.Saw(row, snapshot, store.Timeline, now);
+        _tracker.Saw(row, snapshot, store.Timeline, now);
         if (_work?.Ended.IsCompleted == true && (row.IncarnationId, row.Token) != (self.Id, _work.Term.Token))
             _work = null;
-        LookAfterWork(now);
-        var sight = _memory.Sight(self.Id, mayHost, Own(now), now) with
+        SuperviseWork(now);
+        var observed = _tracker.Sight(self.Id, mayHost, DescribeOwnTerm(now), now) with
         {
             WaitsForItsNode = Plan.WaitsForItsNode(row, snapshot),
             GivesBack = snapshot.Live.Options.Failover.GivesBackAt(
                 TimeOnly.FromTimeSpan(times.Clock.GetLocalNow().TimeOfDay)
             ),
         };
-        WarnWhereNobodyMay(sight);
-        switch (ControllerRule.Next(sight, Plan.ModeIn(snapshot), times))
+        WarnIfNoHost(observed);
+        switch (ControllerRule.Next(observed, Plan.ModeIn(snapshot), times))
         {
             case ControllerStep.Take:
                 return await TakeAsync(row, snapshot).ConfigureAwait(false);
@@ -71,28 +77,24 @@ internal sealed class ControllerSeat(
                 await RenewAsync(row).ConfigureAwait(false);
                 return false;
             case ControllerStep.Stop:
-                _stopAt = now;
+                _stopRequestedAt = now;
                 _work!.Stop();
-                return false; // Its end wakes the loop.
+                return false; // The end of the work wakes the host's loop.
             case ControllerStep.Lose:
                 if (!_work!.Term.IsOver)
                     log.Loses(Plan.Name, _work.Term.Token);
                 _work.Lose();
                 return false;
             case ControllerStep.Release:
-                await store
-                    .ReleaseAsync(
-                        row,
-                        keepsName: !mayHost
-                            && !IsUnfit
-                            && (isToldToStop ? Plan.WaitsAfterStop(snapshot) : sight.WaitsForItsNode)
-                    )
-                    .ConfigureAwait(false);
+                // A row that keeps this node's name stays reserved for this node.
+                var keepsName =
+                    !mayHost && !IsUnfit && (isToldToStop ? Plan.WaitsAfterStop(snapshot) : observed.WaitsForItsNode);
+                await store.ReleaseAsync(row, keepsName).ConfigureAwait(false);
                 _work = null;
                 return true;
             case ControllerStep.Prefer:
                 return await store
-                    .WantAsync(row, ControllerRule.Preferred(sight, Plan.ModeIn(snapshot), times)!.Name)
+                    .WantAsync(row, ControllerRule.Preferred(observed, Plan.ModeIn(snapshot), times)!.Name)
                     .ConfigureAwait(false);
             case ControllerStep.Stay:
                 return await store.WantAsync(row, "").ConfigureAwait(false);
@@ -101,14 +103,14 @@ internal sealed class ControllerSeat(
         }
     }
 
-    /// <summary>Asks its work to end; true once it has.</summary>
+    /// <summary>Asks the work to stop. Returns true if it has ended, or if there is none.</summary>
     public bool Stop()
     {
         _work?.Stop();
         return _work?.Ended.IsCompleted != false;
     }
 
-    /// <summary>Nothing of it runs here when this returns.</summary>
+    /// <summary>Ends the term at once, and waits until the work has ended.</summary>
     public async Task EndAsync()
     {
         if (_work is not { } work)
@@ -117,33 +119,36 @@ internal sealed class ControllerSeat(
         await work.Ended.ConfigureAwait(false);
     }
 
-    private OwnTerm? Own(TimeSpan now) =>
+    private OwnTerm? DescribeOwnTerm(TimeSpan now) =>
         _work is { } work
             ? new OwnTerm(
                 work.Term.Token,
-                work.Ended.IsCompleted,
-                work.IsToldToStop,
-                _beginsAgainAt is not { } at || now >= at,
-                now - _renewedAt,
-                now - _heldSince
+                HasEnded: work.Ended.IsCompleted,
+                IsToldToStop: work.IsToldToStop,
+                MayBeginAgain: _restartAt is not { } at || now >= at,
+                RenewedFor: now - _renewedAt,
+                HeldFor: now - _heldSince
             )
             : null;
 
-    private void LookAfterWork(TimeSpan now)
+    /// <summary>
+    /// Warns about work that does not stop, and schedules the restart of work that has ended by itself.
+    /// </summary>
+    private void SuperviseWork(TimeSpan now)
     {
         if (_work is not { } work)
             return;
         if (!work.Ended.IsCompleted)
         {
-            if (!work.IsToldToStop || now - _stopAt < times.SwitchWithin)
+            if (!work.IsToldToStop || now - _stopRequestedAt < times.SwitchWithin)
                 return;
             log.DoesNotEnd(Plan.Name, times.SwitchWithin.TotalSeconds);
-            _stopAt = now;
+            _stopRequestedAt = now;
         }
-        else if (!work.IsToldToStop && _beginsAgainAt is null)
+        else if (!work.IsToldToStop && _restartAt is null)
         {
-            var pause = _pause.After(work.RanFor);
-            _beginsAgainAt = now + pause;
+            var pause = _restartPause.After(work.RanFor);
+            _restartAt = now + pause;
             if (work.Ended.Result is { } cause)
                 log.Failed(cause, Plan.Name, pause);
             else
@@ -151,39 +156,41 @@ internal sealed class ControllerSeat(
         }
     }
 
-    private void WarnWhereNobodyMay(ControllerSight sight)
+    private void WarnIfNoHost(ControllerSight observed)
     {
-        var isMissed = sight.Succession.IsEmpty && sight.FreeFor >= times.MissedAfter;
-        if (isMissed && !_isMissed)
-            log.NobodyMay(Plan.Name, Plan.Hosts.IsEmpty ? "all that have it" : string.Join(", ", Plan.Hosts));
-        _isMissed = isMissed;
+        var hasNoHost = observed.Succession.IsEmpty && observed.FreeFor >= times.MissedAfter;
+        if (hasNoHost && !_hadNoHost)
+            log.NobodyMay(Plan.Name, Plan.Hosts.IsEmpty ? "all nodes that have it" : string.Join(", ", Plan.Hosts));
+        _hadNoHost = hasNoHost;
     }
 
     private async Task<bool> TakeAsync(ControllerRow row, MembershipSnapshot snapshot)
     {
-        var asked = Now; // Before the call: nobody else's wait can have begun earlier.
+        // The term counts from before the call, because no other node's wait can have begun earlier than that.
+        var requestedAt = Now;
         var token = row.NextToken(store.Timeline);
         if (!await store.TakeAsync(row, self.Name, self.Id).ConfigureAwait(false))
             return false;
         if (row.IncarnationId != self.Id)
         {
-            _heldSince = asked;
+            _heldSince = requestedAt;
             Came?.Invoke(token, Plan.WhyTo(snapshot.Find(self.Id) ?? self, row, snapshot));
         }
-        (_renewedAt, _beginsAgainAt) = (asked, null);
+        _renewedAt = requestedAt;
+        _restartAt = null;
         log.Begins(Plan.Name, token);
-        _work = new ControllerWork(Plan.Name, token, asked, times, RunAsync, endProcess);
-        _ = WakeAfterAsync(_work);
+        _work = new ControllerWork(Plan.Name, token, requestedAt, times, RunAsync, endProcess);
+        _ = WakeWhenEndedAsync(_work);
         return true;
     }
 
     private async Task RenewAsync(ControllerRow row)
     {
-        var asked = Now;
+        var requestedAt = Now;
         if (await store.RenewAsync(Plan.Name, row.Token, self.Id).ConfigureAwait(false))
         {
-            _renewedAt = asked;
-            _work!.Renewed(asked);
+            _renewedAt = requestedAt;
+            _work!.Renewed(requestedAt);
         }
         else
         {
@@ -199,7 +206,7 @@ internal sealed class ControllerSeat(
         await setup.Make(scope.ServiceProvider).RunAsync(term, stop).ConfigureAwait(false);
     }
 
-    private async Task WakeAfterAsync(ControllerWork work)
+    private async Task WakeWhenEndedAsync(ControllerWork work)
     {
         await work.Ended.ConfigureAwait(false);
         log.Ended(Plan.Name, work.Term.Token);

@@ -2,10 +2,12 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>A controller as the program gave it.</summary>
-/// <param name="Plan">Where it runs.</param>
-/// <param name="Make">Makes its work, out of the services of one term.</param>
-/// <param name="IsUnfit">While true, this node leaves it to others; null: never.</param>
+/// <summary>A controller as the application has registered it.</summary>
+/// <param name="Plan">Where the controller runs.</param>
+/// <param name="Make">Creates the controller from the service scope of one term.</param>
+/// <param name="IsUnfit">
+/// Returns true while this node cannot run the controller and leaves it to other nodes. Null means that it always can.
+/// </param>
 internal sealed record ControllerSetup(
     ControllerPlan Plan,
     Func<IServiceProvider, IController> Make,

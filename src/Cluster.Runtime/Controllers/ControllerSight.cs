@@ -2,43 +2,53 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>All that a host sees of a controller at one moment.</summary>
+/// <summary>
+/// Everything that this node observes about a controller at one moment. It is the input of
+/// <see cref="ControllerRule"/>.
+/// </summary>
 internal sealed record ControllerSight
 {
     public required ControllerRow Row { get; init; }
 
-    /// <summary>The database is another one than when the last term began, and may lack terms that somebody still has.</summary>
+    /// <summary>
+    /// Whether the database has failed over since the row was last written. The row may then lack a term that some node
+    /// is still running.
+    /// </summary>
     public bool MayBeOld { get; init; }
 
-    /// <summary>The id of this host's incarnation.</summary>
+    /// <summary>The id of this node's incarnation.</summary>
     public required long Self { get; init; }
 
-    /// <summary>This host is a member, and does not leave.</summary>
+    /// <summary>
+    /// Whether this node may run the controller: it is a member, is not leaving, and is fit to run it.
+    /// </summary>
     public required bool MayHost { get; init; }
 
-    /// <summary>For how long this host has seen that nobody can run it; null while somebody may.</summary>
+    /// <summary>How long this node has seen the row free; null while some node may be running the controller.</summary>
     public TimeSpan? FreeFor { get; init; }
 
     /// <inheritdoc cref="ControllerPlan.WaitsForItsNode" />
     public bool WaitsForItsNode { get; init; }
 
-    /// <summary>It is an hour at which a preferred host gets it back.</summary>
+    /// <summary>
+    /// Whether the time of day is within the hours in which the controller moves back to a preferred host.
+    /// </summary>
     public bool GivesBack { get; init; } = true;
 
-    /// <summary>What runs here, or did last; null for nothing.</summary>
+    /// <summary>The term that runs, or ran last, on this node; null if there is none.</summary>
     public OwnTerm? Own { get; init; }
 
-    /// <summary>Who may run it, the one that should first.</summary>
+    /// <summary>The members that may run the controller, the preferred one first.</summary>
     public ImmutableArray<HostSight> Succession { get; init; } = [];
 }
 
-/// <summary>A term of this host.</summary>
-/// <param name="Token">Its number.</param>
-/// <param name="HasEnded">Nothing runs any more.</param>
-/// <param name="IsToldToStop">It was asked to end.</param>
-/// <param name="MayBeginAgain">The pause after work that ended by itself is over.</param>
-/// <param name="RenewedFor">Since the last renewal was asked for.</param>
-/// <param name="HeldFor">Since this host took over from another one.</param>
+/// <summary>The state of a term, which is one run of the controller, on this node.</summary>
+/// <param name="Token">The term's fencing token.</param>
+/// <param name="HasEnded">Whether the work has ended.</param>
+/// <param name="IsToldToStop">Whether the work was asked to stop.</param>
+/// <param name="MayBeginAgain">False during the pause before work that ended by itself is restarted.</param>
+/// <param name="RenewedFor">The time since the last successful renewal was requested.</param>
+/// <param name="HeldFor">The time since this node took the controller over.</param>
 internal sealed record OwnTerm(
     long Token,
     bool HasEnded,
@@ -48,9 +58,9 @@ internal sealed record OwnTerm(
     TimeSpan HeldFor
 );
 
-/// <summary>A member that may run it.</summary>
-/// <param name="Name">Of the node.</param>
+/// <summary>A member that may run the controller.</summary>
+/// <param name="Name">The name of its node.</param>
 /// <param name="IncarnationId">The id of its incarnation.</param>
-/// <param name="UpFor">For how long this host has seen that it is ready.</param>
-/// <param name="Tier"><see cref="ControllerPlan.TierOf"/>.</param>
+/// <param name="UpFor">How long this node has seen it ready to run the controller.</param>
+/// <param name="Tier">Its priority; see <see cref="ControllerPlan.TierOf"/>.</param>
 internal sealed record HostSight(string Name, long IncarnationId, TimeSpan UpFor, int Tier = 0);

@@ -1,29 +1,29 @@
 namespace ActorCluster.Controllers;
 
-/// <summary>What a host does next about a controller.</summary>
+/// <summary>What a node does next about a controller, as <see cref="ControllerRule"/> decides it.</summary>
 internal enum ControllerStep
 {
-    /// <summary>Looks again in a moment.</summary>
+    /// <summary>Do nothing until the next poll.</summary>
     Wait,
 
-    /// <summary>Takes the row, and begins a new term if it gets it.</summary>
+    /// <summary>Try to take the controller's row, and start a new term if that succeeds.</summary>
     Take,
 
-    /// <summary>Says that it still holds the row.</summary>
+    /// <summary>Renew the term in the database.</summary>
     Renew,
 
-    /// <summary>Tells its work to end. The row stays until that has.</summary>
+    /// <summary>Ask the work to stop. The node keeps the row until the work has ended.</summary>
     Stop,
 
-    /// <summary>Its work has no row any more, and ends at once.</summary>
+    /// <summary>End the term at once, because the row no longer names it.</summary>
     Lose,
 
-    /// <summary>Gives the row back: its work has ended.</summary>
+    /// <summary>Release the row, because the work has ended.</summary>
     Release,
 
-    /// <summary>Writes down that the controller is to go to a better host.</summary>
+    /// <summary>Store a request to move the controller to a preferred host.</summary>
     Prefer,
 
-    /// <summary>Strikes out a wish that cannot be met.</summary>
+    /// <summary>Clear a move request whose target cannot run the controller.</summary>
     Stay,
 }

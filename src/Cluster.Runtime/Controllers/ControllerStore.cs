@@ -3,36 +3,47 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>The rows of <c>ac_controller</c>, and who has which. Each change of a row is one statement that holds only if the row is as it was seen: of two hosts the first wins.</summary>
-/// <remarks>Thread-safe. It has its own connection, because membership decisions may take seconds.</remarks>
+/// <summary>
+/// Reads and changes the rows of <c>ac_controller</c> (which node holds each controller) and <c>ac_controller_host</c>
+/// (which nodes can run it). Each change of a controller's row is one conditional statement, so of two competing nodes
+/// the first wins.
+/// </summary>
+/// <remarks>
+/// Thread-safe. It has its own connection, because membership decisions may take seconds. In the SQL, <c>life</c> is an
+/// incarnation's id, and the state <c>'In'</c> means that it is up.
+/// </remarks>
 internal sealed class ControllerStore : IAsyncDisposable
 {
-    private readonly StoreLine _line;
-    private readonly string _rows;
-    private readonly string _hosts;
-    private readonly string _incarnations;
-    private readonly string _isMember;
+    private readonly StoreLine _connection;
+    private readonly string _controllerTable;
+    private readonly string _hostTable;
+    private readonly string _membershipTable;
+    private readonly string _isMemberSql;
 
     public ControllerStore(StoreAddress store)
     {
-        _line = new StoreLine(store, async db => Timeline = await store.Engine.TimelineAsync(db).ConfigureAwait(false));
-        (_rows, _hosts, _incarnations) = (
-            store.Table("ac_controller"),
-            store.Table("ac_controller_host"),
-            store.Table("ac_life")
+        _connection = new StoreLine(store, async db =>
+            Timeline = await store.Engine.TimelineAsync(db).ConfigureAwait(false)
         );
-        _isMember = $"EXISTS (SELECT 1 FROM {_incarnations} WHERE id = @life AND state = 'In')";
+        _controllerTable = store.Table("ac_controller");
+        _hostTable = store.Table("ac_controller_host");
+        _membershipTable = store.Table("ac_life");
+        _isMemberSql = $"EXISTS (SELECT 1 FROM {_membershipTable} WHERE id = @life AND state = 'In')";
     }
 
-    /// <summary>Of the database that answered last: changes where a standby has taken its place, which breaks each connection; empty where that cannot be told.</summary>
+    /// <summary>
+    /// The timeline of the database that replied last; empty if the database does not report one. It changes when a
+    /// standby is promoted. That breaks every connection, so it is read once for each.
+    /// </summary>
     public string Timeline { get; private set; } = "";
 
-    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
+    /// <summary>Returns the rows of all controllers, each with the incarnations that can run it.</summary>
+    /// <exception cref="StoreUnavailableException">The database did not reply.</exception>
     public Task<ImmutableArray<ControllerRow>> ReadAsync() =>
-        _line.ReadAsync(async db =>
+        _connection.ReadAsync(async db =>
         {
             var rows = ImmutableArray.CreateBuilder<ControllerRow>();
-            var read = await db.ReadAsync(
+            var joinedRows = await db.ReadAsync(
                     row =>
                         (
                             Row: new ControllerRow(
@@ -48,12 +59,12 @@ internal sealed class ControllerStore : IAsyncDisposable
                         ),
                     $"""
                     SELECT c.name, node, c.life, token, renewal, wanted, timeline, h.life
-                    FROM {_rows} c LEFT JOIN {_hosts} h ON h.name = c.name
+                    FROM {_controllerTable} c LEFT JOIN {_hostTable} h ON h.name = c.name
                     ORDER BY c.name, h.life
                     """
                 )
                 .ConfigureAwait(false);
-            foreach (var (row, host) in read)
+            foreach (var (row, host) in joinedRows)
             {
                 if (rows.Count == 0 || rows[^1].Name != row.Name)
                     rows.Add(row);
@@ -65,21 +76,23 @@ internal sealed class ControllerStore : IAsyncDisposable
         });
 
     /// <summary>
-    /// Announces that this incarnation can run a controller, which may be new. Returns false if it has done so already,
-    /// or is no member.
+    /// Announces that this incarnation can run a controller, and creates the controller's row if it is new. Returns
+    /// false if the incarnation is already registered, or is not a member.
     /// </summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
+    /// <exception cref="StoreUnavailableException">The database did not reply; retry the call.</exception>
     public async Task<bool> EnterAsync(string name, long incarnationId)
     {
-        await ChangeAsync($"DELETE FROM {_hosts} WHERE life NOT IN (SELECT id FROM {_incarnations} WHERE state = 'In')")
+        await ChangeAsync(
+                $"DELETE FROM {_hostTable} WHERE life NOT IN (SELECT id FROM {_membershipTable} WHERE state = 'In')"
+            )
             .ConfigureAwait(false);
         await ChangeAsync(
-                $"INSERT INTO {_rows} VALUES(@name, '', 0, 0, 0, '', '') ON CONFLICT DO NOTHING",
+                $"INSERT INTO {_controllerTable} VALUES(@name, '', 0, 0, 0, '', '') ON CONFLICT DO NOTHING",
                 ("name", name)
             )
             .ConfigureAwait(false);
         return await ChangeAsync(
-                $"INSERT INTO {_hosts} SELECT @name, @life WHERE {_isMember} ON CONFLICT DO NOTHING",
+                $"INSERT INTO {_hostTable} SELECT @name, @life WHERE {_isMemberSql} ON CONFLICT DO NOTHING",
                 ("name", name),
                 ("life", incarnationId)
             )
@@ -89,24 +102,25 @@ internal sealed class ControllerStore : IAsyncDisposable
     /// <summary>
     /// Announces that this incarnation will not run the controller again, so that no other node waits for it.
     /// </summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; to be asked again.</exception>
+    /// <exception cref="StoreUnavailableException">The database did not reply; retry the call.</exception>
     public Task<bool> LeaveAsync(string name, long incarnationId) =>
         ChangeAsync(
-            $"DELETE FROM {_hosts} WHERE name = @name AND life = @life",
+            $"DELETE FROM {_hostTable} WHERE name = @name AND life = @life",
             ("name", name),
             ("life", incarnationId)
         );
 
     /// <summary>
     /// Begins the next term with this incarnation as its holder. Returns false if the row has changed since it was
-    /// read, or the incarnation is no member.
+    /// read, or the incarnation is not a member.
     /// </summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be taken.</exception>
+    /// <exception cref="StoreUnavailableException">The database did not reply; the row may have been taken.</exception>
     public Task<bool> TakeAsync(ControllerRow seen, string node, long incarnationId) =>
         ChangeAsync(
             $"""
-            UPDATE {_rows} SET node = @node, life = @life, token = @next, renewal = renewal + 1, wanted = '', timeline = @timeline
-            WHERE name = @name AND token = @token AND renewal = @renewal AND {_isMember}
+            UPDATE {_controllerTable}
+            SET node = @node, life = @life, token = @next, renewal = renewal + 1, wanted = '', timeline = @timeline
+            WHERE name = @name AND token = @token AND renewal = @renewal AND {_isMemberSql}
             """,
             ("name", seen.Name),
             ("token", seen.Token),
@@ -118,39 +132,61 @@ internal sealed class ControllerStore : IAsyncDisposable
         );
 
     /// <summary>Renews the term. Returns false if the holder has lost the row, or was downed.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be renewed.</exception>
+    /// <exception cref="StoreUnavailableException">
+    /// The database did not reply; the row may have been renewed.
+    /// </exception>
     public Task<bool> RenewAsync(string name, long token, long incarnationId) =>
         ChangeAsync(
-            $"UPDATE {_rows} SET renewal = renewal + 1, timeline = @timeline WHERE name = @name AND token = @token AND life = @life AND {_isMember}",
+            $"""
+            UPDATE {_controllerTable} SET renewal = renewal + 1, timeline = @timeline
+            WHERE name = @name AND token = @token AND life = @life AND {_isMemberSql}
+            """,
             ("timeline", Timeline),
             ("name", name),
             ("token", token),
             ("life", incarnationId)
         );
 
-    /// <summary>The holder that was seen gives the row back; whoever is wanted there may take it first.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; the row may be free.</exception>
+    /// <summary>
+    /// Releases the row, if it still has the holder and term that were read. A move request stays, so that its target
+    /// may take the row first.
+    /// </summary>
+    /// <param name="seen">The row as last read.</param>
+    /// <param name="keepsName">
+    /// Whether the row keeps the node's name, so that the controller waits for that node.
+    /// </param>
+    /// <exception cref="StoreUnavailableException">
+    /// The database did not reply; the row may have been released.
+    /// </exception>
     public Task<bool> ReleaseAsync(ControllerRow seen, bool keepsName = false) =>
         ChangeAsync(
-            $"UPDATE {_rows} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1 WHERE name = @name AND token = @token AND life = @life",
+            $"""
+            UPDATE {_controllerTable} SET node = {(keepsName ? "node" : "''")}, life = 0, renewal = renewal + 1
+            WHERE name = @name AND token = @token AND life = @life
+            """,
             ("name", seen.Name),
             ("token", seen.Token),
             ("life", seen.IncarnationId)
         );
 
-    /// <summary>Writes down to which node the term that was seen is to go; empty for none. False: the term is over, or somebody else wants something.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
+    /// <summary>
+    /// Stores a request to move the controller to a node; an empty name clears the request. Returns false if a new term
+    /// has begun, or the request has changed, since the row was read.
+    /// </summary>
+    /// <exception cref="StoreUnavailableException">
+    /// The database did not reply; the request may have been stored.
+    /// </exception>
     public Task<bool> WantAsync(ControllerRow seen, string node) =>
         ChangeAsync(
-            $"UPDATE {_rows} SET wanted = @to WHERE name = @name AND token = @token AND wanted = @before",
+            $"UPDATE {_controllerTable} SET wanted = @to WHERE name = @name AND token = @token AND wanted = @before",
             ("name", seen.Name),
             ("token", seen.Token),
             ("before", seen.Wanted),
             ("to", node)
         );
 
-    public ValueTask DisposeAsync() => _line.DisposeAsync();
+    public ValueTask DisposeAsync() => _connection.DisposeAsync();
 
     private async Task<bool> ChangeAsync(string sql, params (string Name, object? Value)[] values) =>
-        await _line.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
+        await _connection.WriteAsync(db => db.RunAsync(sql, values)).ConfigureAwait(false) > 0;
 }

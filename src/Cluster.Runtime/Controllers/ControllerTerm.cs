@@ -1,23 +1,24 @@
 namespace ActorCluster.Controller;
 
-/// <summary>One run of a controller. Thread-safe.</summary>
-/// <param name="name">Of the controller.</param>
-/// <param name="token">Its number.</param>
-/// <param name="isOver">What <see cref="IsOver"/> says; tests give their own.</param>
+/// <summary>One run of a controller on one node. Thread-safe.</summary>
+/// <param name="name">The controller's name.</param>
+/// <param name="token">The term's fencing token.</param>
+/// <param name="isOver">Computes <see cref="IsOver"/>. A test can pass its own function.</param>
 public sealed class ControllerTerm(string name, long token, Func<bool> isOver)
 {
-    /// <summary>Name of the controller.</summary>
+    /// <summary>The controller's name.</summary>
     public string Name { get; } = name;
 
     /// <summary>
-    /// The fencing token, which is higher than that of every earlier term. A database or device that rejects tokens lower than
-    /// the highest it has seen is safe from a process that was paused in the middle of a call.
+    /// The fencing token, which is higher than that of every earlier term. A database or device that rejects tokens
+    /// lower than the highest it has seen is safe from a process that was paused in the middle of a call.
     /// </summary>
     public long Token { get; } = token;
 
     /// <summary>
-    /// No effect may follow any more: another node may run the next term. Goes by this machine's elapsed time and asks nobody, so
-    /// it holds for a process that was frozen too.
+    /// Whether the term has ended. The controller must then cause no further effects, because another node may run the
+    /// next term. The value depends on this machine's elapsed time and needs no remote call, so it is also correct
+    /// after a process pause.
     /// </summary>
     public bool IsOver => isOver();
 }

@@ -1,53 +1,72 @@
 namespace ActorCluster.Controllers;
 
-/// <summary>How long a term lasts, and when others may take its place. Tests shorten them.</summary>
+/// <summary>
+/// The timing of controllers: how long a term (one run of a controller on one node) lasts, and when other nodes may
+/// take over. Tests shorten these times.
+/// </summary>
 /// <remarks>
-/// Safe without comparing clocks. A holder counts <see cref="LastsFor"/> from before it asked for the renewal. Others count <see cref="TakenAfter"/> from when they had read what came of it, which is later, and take the row
-/// only if it still is as they read it. So <see cref="TakenAfter"/> must exceed <see cref="LastsFor"/> and <see cref="StopWithin"/> by what two clocks may differ over that time: a quarter, where real ones differ by a thousandth.
+/// The protocol is safe without synchronized clocks. The holder counts <see cref="LastsFor"/> from before it requested
+/// a renewal. Other nodes count <see cref="TakenAfter"/> from when they read the renewed row, which is later, and take
+/// the row only if it is still unchanged. So <see cref="TakenAfter"/> must exceed the sum of <see cref="LastsFor"/> and
+/// <see cref="StopWithin"/> by the clock drift over that time. The defaults allow for 25 %, while real clocks drift by
+/// about 0.1 %.
 /// </remarks>
 internal sealed record ControllerTimes
 {
     public static readonly ControllerTimes Default = new();
 
-    /// <summary>There a process counts as ended that has lost its session and its links at once. One that lives finds out by its next renewal, before others take its row.</summary>
+    /// <summary>
+    /// The timing on PostgreSQL, where a running process counts as crashed if it loses its database session and its
+    /// links at the same time. Its next renewal tells it so, before other nodes take its row.
+    /// </summary>
     public static readonly ControllerTimes Postgres = new()
     {
         RenewEvery = TimeSpan.FromSeconds(0.5),
         DeadAfter = TimeSpan.FromSeconds(1.5),
     };
 
-    /// <summary>Counts all of these times. A test of a single seat replaces it.</summary>
+    /// <summary>
+    /// The clock that measures these times. Tests of a single <see cref="ControllerSeat"/> replace it.
+    /// </summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
-    /// <summary>Between two looks at the store.</summary>
+    /// <summary>The interval between two reads of the controllers' rows.</summary>
     public TimeSpan LookEvery { get; init; } = TimeSpan.FromMilliseconds(200);
 
     public TimeSpan RenewEvery { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>A term that is not renewed is over.</summary>
+    /// <summary>A term ends if it is not renewed for this time.</summary>
     public TimeSpan LastsFor { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>Work that has not ended by then, although its term is over, is ended with its process.</summary>
+    /// <summary>
+    /// The time that work has to stop after its term has ended. After that, the process is terminated.
+    /// </summary>
     public TimeSpan StopWithin { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>A row that stands still for so long is free.</summary>
+    /// <summary>A row that has not changed for this time is free to be taken.</summary>
     public TimeSpan TakenAfter { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The row of a process that has ended is free when it stood still for so long.</summary>
+    /// <summary>The row of a crashed holder is free when it has not changed for this time.</summary>
     public TimeSpan DeadAfter { get; init; }
 
-    /// <summary>The second in the order of succession waits so long for the first, the third for both.</summary>
+    /// <summary>
+    /// The head start of each host in the order of succession: the second waits this long before it takes a free row,
+    /// and the third twice as long.
+    /// </summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>A row that is free for so long, and that no member may take, is worth a warning.</summary>
+    /// <summary>A warning is logged when a row has been free for this time and no member may take it.</summary>
     public TimeSpan MissedAfter { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>A new holder has read by then why it got the controller, and does not hand it back by old modes.</summary>
+    /// <summary>
+    /// How long a new holder keeps the controller before it hands it to a host of a lower tier. By then it has read the
+    /// current node modes, so it does not hand the controller back because of outdated ones.
+    /// </summary>
     public TimeSpan KnownAfter { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>A host that is preferred must have been up for so long.</summary>
+    /// <summary>How long a preferred host must have been up before the controller moves back to it.</summary>
     public TimeSpan SettledAfter { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long somebody waits for work to end, who switches or stops its node.</summary>
+    /// <summary>How long a switch, or a stopping node, waits for the work to end.</summary>
     public TimeSpan SwitchWithin { get; init; } = TimeSpan.FromSeconds(10);
 }

@@ -3,68 +3,76 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>The work of one term, from its begin until nothing of it runs any more. Thread-safe.</summary>
+/// <summary>
+/// Runs a controller's work for one term. A watchdog thread cancels the work when the term expires, and terminates the
+/// process if the work does not stop. Thread-safe.
+/// </summary>
 internal sealed class ControllerWork
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly ControllerTimes _times;
     private readonly Action<string> _endProcess;
     private readonly long _beganAt;
-    private long _overAt;
+    private long _expiresAtTicks;
     private volatile bool _isLost;
 
-    /// <param name="name">Of the controller.</param>
-    /// <param name="token">Of the term.</param>
-    /// <param name="asked">Elapsed time before the row was asked for.</param>
+    /// <param name="name">The controller's name.</param>
+    /// <param name="token">The term's fencing token.</param>
+    /// <param name="requestedAt">The elapsed time just before the node requested the controller's row.</param>
     /// <param name="times">How long the term lasts.</param>
     /// <param name="run">The work.</param>
-    /// <param name="endProcess">Ends this process at once, with a reason: the last resort against work that does not end.</param>
+    /// <param name="endProcess">
+    /// Terminates this process with a reason. It is the last resort against work that does not stop.
+    /// </param>
     public ControllerWork(
         string name,
         long token,
-        TimeSpan asked,
+        TimeSpan requestedAt,
         ControllerTimes times,
         Func<ControllerTerm, CancellationToken, Task> run,
         Action<string> endProcess
     )
     {
-        (_times, _endProcess, Term) = (times, endProcess, new ControllerTerm(name, token, () => IsOver));
+        _times = times;
+        _endProcess = endProcess;
+        Term = new ControllerTerm(name, token, () => IsOver);
         _beganAt = times.Clock.GetTimestamp();
-        _overAt = (asked + times.LastsFor).Ticks;
+        _expiresAtTicks = (requestedAt + times.LastsFor).Ticks;
         Ended = RunAsync(run);
-        // A thread of its own: work that blocks the pool must not hold up what ends it.
-        new Thread(Guard) { IsBackground = true, Name = $"controller {name}" }.Start();
+        // The watchdog has its own thread, so that work which blocks the thread pool cannot delay it.
+        new Thread(RunWatchdog) { IsBackground = true, Name = $"controller {name}" }.Start();
     }
 
     public ControllerTerm Term { get; }
 
-    /// <summary>Ends when the work has, with what it threw; null for nothing.</summary>
+    /// <summary>Completes when the work has ended. The result is the exception that it threw, or null.</summary>
     public Task<Exception?> Ended { get; }
 
-    /// <summary>It was asked to end.</summary>
+    /// <summary>Whether the work was asked to stop.</summary>
     public bool IsToldToStop => _stop.IsCancellationRequested;
 
-    /// <summary>Since it began.</summary>
+    /// <summary>The time since the work started.</summary>
     public TimeSpan RanFor => _times.Clock.GetElapsedTime(_beganAt);
 
-    private TimeSpan Left => TimeSpan.FromTicks(Interlocked.Read(ref _overAt)) - _times.Clock.GetElapsedTime(0);
+    private TimeSpan TimeLeft =>
+        TimeSpan.FromTicks(Interlocked.Read(ref _expiresAtTicks)) - _times.Clock.GetElapsedTime(0);
 
-    private bool IsOver => _isLost || Left <= TimeSpan.Zero;
+    private bool IsOver => _isLost || TimeLeft <= TimeSpan.Zero;
 
-    /// <summary>The row was renewed. A term that is over stays so.</summary>
-    /// <param name="asked">Elapsed time before it was asked for.</param>
-    public void Renewed(TimeSpan asked)
+    /// <summary>Extends the term after a successful renewal. A term that is over stays over.</summary>
+    /// <param name="requestedAt">The elapsed time just before the renewal was requested.</param>
+    public void Renewed(TimeSpan requestedAt)
     {
         if (!IsOver)
-            Interlocked.Exchange(ref _overAt, (asked + _times.LastsFor).Ticks);
+            Interlocked.Exchange(ref _expiresAtTicks, (requestedAt + _times.LastsFor).Ticks);
     }
 
-    /// <summary>Asks the work to end. Its term goes on until it has.</summary>
-    public void Stop() => _ = _stop.CancelAsync(); // What it calls may take its time.
+    /// <summary>Asks the work to stop. The term continues until it has.</summary>
+    public void Stop() => _ = _stop.CancelAsync(); // Not awaited, because cancellation callbacks may be slow.
 
-    /// <summary>Its term is over now: the row is somebody else's, or may soon be.</summary>
+    /// <summary>Ends the term at once, because another node holds the row or may soon take it.</summary>
     public void Lose()
     {
         _isLost = true;
@@ -75,7 +83,7 @@ internal sealed class ControllerWork
     {
         try
         {
-            await Task.Run(() => run(Term, _stop.Token)).ConfigureAwait(false); // It may block.
+            await Task.Run(() => run(Term, _stop.Token)).ConfigureAwait(false); // The work may block its thread.
             return null;
         }
         catch (Exception cause)
@@ -84,36 +92,44 @@ internal sealed class ControllerWork
         }
         finally
         {
-            _isLost = true; // For what it may have left behind.
+            _isLost = true; // Tasks that the work has left running must see that the term is over.
         }
     }
 
-    private void Guard()
+    private void RunWatchdog()
     {
-        while (!Ended.Wait(_isLost ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, LookEvery.Ticks))))
+        while (!Ended.Wait(TimeUntilNextCheck()))
         {
             if (!IsOver)
                 continue;
             Lose();
-            if (EndsInTime())
+            if (WaitForEnd())
                 return;
             _endProcess(
-                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term {Term.Token} was over, and another node may begin. "
-                    + "This process ends. Have RunAsync end when its CancellationToken is cancelled; a singleton actor must not block for so long."
+                $"Controller {Term.Name}: its work goes on {_times.StopWithin.TotalSeconds:0.#} s after term "
+                    + $"{Term.Token} was over, and another node may begin. "
+                    + "This process ends. Have RunAsync end when its CancellationToken is cancelled; "
+                    + "a singleton actor must not block for so long."
             );
             return;
         }
     }
 
-    /// <summary>Only the time in which this process runs counts, so work that was frozen with it gets its chance.</summary>
-    private bool EndsInTime()
+    private TimeSpan TimeUntilNextCheck() =>
+        _isLost ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Clamp(TimeLeft.Ticks, 0, CheckInterval.Ticks));
+
+    /// <summary>
+    /// Waits for the work to end, and returns false on a timeout. A process pause hardly counts toward the timeout, so
+    /// work that was paused with the process still gets time to stop.
+    /// </summary>
+    private bool WaitForEnd()
     {
-        for (var left = _times.StopWithin; left > TimeSpan.Zero; )
+        for (var remaining = _times.StopWithin; remaining > TimeSpan.Zero; )
         {
             var since = Stopwatch.GetTimestamp();
-            if (Ended.Wait(left < LookEvery ? left : LookEvery))
+            if (Ended.Wait(remaining < CheckInterval ? remaining : CheckInterval))
                 return true;
-            left -= TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(since).Ticks, 2 * LookEvery.Ticks));
+            remaining -= TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(since).Ticks, 2 * CheckInterval.Ticks));
         }
 
         return false;

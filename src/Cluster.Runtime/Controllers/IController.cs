@@ -1,19 +1,21 @@
 namespace ActorCluster.Controller;
 
 /// <summary>
-/// Work that must run on one node of the cluster at a time. An instance is created for each term, in its own scope and with
-/// constructor injection.
+/// Work that must run on one node of the cluster at a time. An instance is created for each term, in its own scope and
+/// with constructor injection.
 /// </summary>
 public interface IController
 {
-    /// <summary>Runs the work. If it returns or throws, it is restarted after a pause, so an idle controller should wait.</summary>
+    /// <summary>
+    /// Runs the work. If it returns or throws, it is restarted after a pause, so an idle controller should wait.
+    /// </summary>
     /// <param name="term">
-    /// The current term. Check <see cref="ControllerTerm.IsOver"/> right before each effect, and pass its fencing token to
-    /// targets that can reject an older one.
+    /// The current term. Check <see cref="ControllerTerm.IsOver"/> right before each effect, and pass its fencing token
+    /// to targets that can reject an older one.
     /// </param>
     /// <param name="stop">
-    /// Cancelled when the work must stop. No other node starts before it has stopped. If the work continues although its term
-    /// could not be renewed, the process is terminated.
+    /// Cancelled when the work must stop. No other node starts before it has stopped. If the work continues although
+    /// its term could not be renewed, the process is terminated.
     /// </param>
     Task RunAsync(ControllerTerm term, CancellationToken stop);
 }

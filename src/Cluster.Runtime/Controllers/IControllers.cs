@@ -5,16 +5,21 @@ namespace ActorCluster.Controller;
 /// <summary>Provides access to this application's controllers, on whichever node they run. Thread-safe.</summary>
 public interface IControllers
 {
-    /// <summary>Which node runs each controller, as this node last read it. Before the node is a member, only the names are set.</summary>
+    /// <summary>
+    /// Which node runs each controller, as this node last read it. Before the node is a member, only the names are set.
+    /// </summary>
     IReadOnlyList<SingletonStatus> Status { get; }
 
     /// <summary>
-    /// Moves a controller to another node, and returns when the move has completed or has definitely failed. This takes a few
-    /// tenths of a second, or 12 s if the controller's work does not stop.
+    /// Moves a controller to another node, and returns when the move has completed or has definitely failed. This takes
+    /// a few tenths of a second, or 12 s if the controller's work does not stop.
     /// </summary>
     /// <param name="name">The controller's name, as in <see cref="Status"/>.</param>
-    /// <param name="to">Name of the node that is to run it.</param>
-    /// <param name="term">The term to end. A retry has no effect and reports the outcome of the first call.</param>
+    /// <param name="to">The name of the node that should run the controller.</param>
+    /// <param name="term">
+    /// The fencing token of the term to end, as in <see cref="Status"/>. A retry with the same value has no effect and
+    /// reports the outcome of the first call.
+    /// </param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The outcome and its reason. The state of the cluster never causes an exception.</returns>
     /// <exception cref="ArgumentException">This program has no such controller.</exception>

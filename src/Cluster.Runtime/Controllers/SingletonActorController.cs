@@ -3,7 +3,10 @@ using Akka.Actor;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>The controller whose work is one actor. An actor that stops by itself is started again in a new term.</summary>
+/// <summary>
+/// A controller that runs one actor, as a child of the node's <see cref="SingletonProxy"/>. An actor that stops by
+/// itself is started again in a new term.
+/// </summary>
 internal sealed class SingletonActorController(Task<IActorRef> proxy, Func<ControllerTerm, Props> props) : IController
 {
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
@@ -13,10 +16,10 @@ internal sealed class SingletonActorController(Task<IActorRef> proxy, Func<Contr
         parent.Tell(run);
 
         // The proxy may have stopped with its actor system before it got the message.
-        using var done = new CancellationTokenSource();
+        using var watching = new CancellationTokenSource();
         using var stopping = stop.Register(() => parent.Tell(new SingletonProxy.Terminate()));
-        await Task.WhenAny(run.Ended.Task, parent.WatchAsync(done.Token)).ConfigureAwait(false);
-        await done.CancelAsync().ConfigureAwait(false);
+        await Task.WhenAny(run.Ended.Task, parent.WatchAsync(watching.Token)).ConfigureAwait(false);
+        await watching.CancelAsync().ConfigureAwait(false);
         if (run.Ended.Task.IsFaulted)
             await run.Ended.Task.ConfigureAwait(false);
     }

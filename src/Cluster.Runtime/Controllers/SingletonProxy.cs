@@ -4,15 +4,22 @@ using Akka.Event;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>A singleton actor's address on one node: forwards messages to it, or buffers them. On its host it is also its parent.</summary>
-/// <remarks>A message that reaches a former host is buffered and forwarded there, so a graceful hand-over loses none.</remarks>
-/// <param name="options">Already checked.</param>
-/// <param name="holder">The current term by the database; null while there is none, or its node is not heard.</param>
-internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> holder)
+/// <summary>
+/// The local address of a singleton actor. It forwards messages to the singleton, or buffers them while the singleton
+/// is not running. On the hosting node, it is also the singleton's parent.
+/// </summary>
+/// <remarks>
+/// A message that reaches a previous host is buffered and forwarded from there, so a graceful hand-over loses none.
+/// </remarks>
+/// <param name="options">Validated options.</param>
+/// <param name="findHolder">
+/// Returns the current term according to the database; null while there is none, or its node is unreachable.
+/// </param>
+internal sealed class SingletonProxy(SingletonActorOptions options, Func<SingletonProxy.Holder?> findHolder)
     : UntypedActor,
         IWithTimers
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<(object Message, IActorRef Sender)> _buffer = new();
     private Run? _run;
@@ -22,9 +29,9 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
     private (long Token, IActorRef Actor, ActorSelection Proxy)? _remote;
     private bool _hasOverflowed;
 
-    public ITimerScheduler Timers { get; set; } = null!;
+    public ITimerScheduler Timers { get; set; } = null!; // Set by Akka.NET.
 
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Look), new Look(), LookEvery);
+    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Poll), new Poll(), PollInterval);
 
     protected override void PostStop()
     {
@@ -56,20 +63,20 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
                 _child = null;
                 break;
             case Terminated ended when ended.ActorRef.Equals(_remote?.Actor):
-                Forget();
+                ForgetRemote();
                 break;
-            case Look:
-                LookForIt();
+            case Poll:
+                CheckSingleton();
                 break;
             case ActorIdentity { MessageId: long token, Subject: { } actor }
-                when _child is null && _remote is null && holder()?.Token == token:
+                when _child is null && _remote is null && findHolder()?.Token == token:
                 _remote = (token, Context.Watch(actor), Context.ActorSelection(actor.Path.Parent));
                 break;
             case IsEmpty:
                 Sender.Tell(_buffer.Count == 0);
                 break;
             case Terminate or Terminated or ActorIdentity:
-                break; // Outdated.
+                break; // These belong to an earlier term or lookup, and must not be forwarded.
             default:
                 _buffer.Enqueue((message, Sender));
                 break;
@@ -79,7 +86,10 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
 
     private static string NameOf(long token) => $"term-{token}";
 
-    /// <summary>The buffer is kept until the actor has answered: one whose constructor throws would take it along.</summary>
+    /// <summary>
+    /// Starts the singleton on this node. Messages stay buffered until it has replied to <see cref="Identify"/>,
+    /// because they would be lost with an actor whose constructor throws.
+    /// </summary>
     private void Start(Run run)
     {
         try
@@ -95,42 +105,51 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
         _hasStarted = false;
         _isTerminating = false;
         _child.Tell(new Identify(run));
-        Forget();
+        ForgetRemote();
     }
 
-    private void LookForIt()
+    /// <summary>
+    /// Stops a local singleton whose term is over. Without a local one, looks up the singleton on the node that holds
+    /// the term.
+    /// </summary>
+    private void CheckSingleton()
     {
         if (_child is not null)
         {
             if (_run!.Term.IsOver)
-                Context.Stop(_child); // Its mailbox is not worked off: another node may run the next term.
+                Context.Stop(_child); // Skips its mailbox, because another node may run the next term.
             return;
         }
-        var current = holder();
+        var current = findHolder();
         if (_remote?.Token != current?.Token)
-            Forget();
+            ForgetRemote();
         if (_remote is null && current is not null)
             Context
                 .ActorSelection($"{current.Address}{Self.Path.ToStringWithoutAddress()}/{NameOf(current.Token)}")
                 .Tell(new Identify(current.Token));
     }
 
-    private void Forget()
+    private void ForgetRemote()
     {
         if (_remote is { } remote)
             Context.Unwatch(remote.Actor);
         _remote = null;
     }
 
+    /// <summary>Returns where messages go now; null while they must be buffered.</summary>
+    private ICanTell? CurrentTarget()
+    {
+        if (_child is null)
+            return _remote?.Proxy;
+        var acceptsMessages = _hasStarted && !_isTerminating && !_run!.Term.IsOver;
+        return acceptsMessages ? _child : null;
+    }
+
     private void Deliver()
     {
         if (_buffer.Count == 0)
             return;
-        ICanTell? target =
-            _child is null ? _remote?.Proxy
-            : !_hasStarted || _isTerminating || _run!.Term.IsOver ? null
-            : _child;
-        if (target is not null)
+        if (CurrentTarget() is { } target)
         {
             while (_buffer.TryDequeue(out var next))
                 target.Tell(next.Message, next.Sender);
@@ -151,17 +170,18 @@ internal sealed class SingletonProxy(SingletonActorOptions options, Func<Singlet
         }
     }
 
-    /// <summary>A term, and the address of the actor system that holds it.</summary>
+    /// <summary>The fencing token of the current term, and the address of the actor system that holds it.</summary>
     internal sealed record Holder(long Token, string Address);
 
     /// <summary>Starts the actor here. <paramref name="Ended"/> completes when it has stopped.</summary>
     internal sealed record Run(ControllerTerm Term, Props Props, TaskCompletionSource Ended)
         : INoSerializationVerificationNeeded;
 
+    /// <summary>Stops the singleton on this node.</summary>
     internal sealed record Terminate : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 
-    /// <summary>Answered with whether all messages have been passed on.</summary>
+    /// <summary>Asks whether the buffer is empty. The reply is a <see cref="bool"/>.</summary>
     internal sealed record IsEmpty : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 
-    private sealed record Look : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+    private sealed record Poll : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 }

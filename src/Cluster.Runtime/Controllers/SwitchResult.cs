@@ -1,7 +1,7 @@
 namespace ActorCluster.Controller;
 
-/// <summary>How a switch ended.</summary>
-/// <param name="Done">The controller is where it was wanted.</param>
-/// <param name="Term">The term as last seen.</param>
-/// <param name="Reason">Why not, and what is the case now; empty when done.</param>
+/// <summary>The result of moving a controller to another node.</summary>
+/// <param name="Done">Whether the controller runs on the requested node.</param>
+/// <param name="Term">The fencing token of the controller's term, as last read.</param>
+/// <param name="Reason">Why the move failed, and the current state; empty if it succeeded.</param>
 public sealed record SwitchResult(bool Done, long Term, string Reason);

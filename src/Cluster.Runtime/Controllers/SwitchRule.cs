@@ -3,23 +3,27 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Controllers;
 
-/// <summary>What a switch comes to, by what was just read. A term is switched at most once, so whoever asks again finds what became of it.</summary>
+/// <summary>
+/// The pure rules for a switch, which is an operator's request to move a controller to another node. Each term is
+/// switched at most once, so a retry finds the outcome of the first request.
+/// </summary>
 internal static class SwitchRule
 {
-    /// <param name="plan">Who may run it.</param>
-    /// <param name="to">Name of the node that is to run it.</param>
-    /// <param name="term">That is to end.</param>
+    /// <summary>Decides whether a switch is already done, must be rejected, or may proceed.</summary>
+    /// <param name="plan">Which nodes may run the controller.</param>
+    /// <param name="to">The name of the target node.</param>
+    /// <param name="term">The fencing token of the term to end.</param>
     /// <param name="row">The controller's row.</param>
-    /// <param name="snapshot">The members' rows.</param>
-    /// <param name="isHeard">Whether a member answers.</param>
-    /// <returns>How it ended; null where the wish is to be written, or stands there already.</returns>
+    /// <param name="snapshot">The membership snapshot.</param>
+    /// <param name="isReachable">Whether a member is reachable.</param>
+    /// <returns>The final result; null if the move request should be stored, or is stored already.</returns>
     public static SwitchResult? Decide(
         ControllerPlan plan,
         string to,
         long term,
         ControllerRow row,
         MembershipSnapshot snapshot,
-        Func<Incarnation, bool> isHeard
+        Func<Incarnation, bool> isReachable
     )
     {
         var holder = row.IncarnationId == 0 ? "nobody" : row.Node;
@@ -27,27 +31,30 @@ internal static class SwitchRule
         if (row.IncarnationId != 0 && row.Node == to && (row.Token == term || row.Token == term + 1))
             return new SwitchResult(true, row.Token, "");
         if (row.Token != term)
-            return Refused($"The term of {plan.Name} is {row.Token}, held by {holder}; {term} is over.");
-        if (snapshot.Members.FirstOrDefault(entry => entry.Name == to) is not { } incarnation)
-            return Refused($"{to} is no live member; members are {Names(snapshot.Members)}.");
+            return Reject($"The term of {plan.Name} is {row.Token}, held by {holder}; {term} is over.");
+        if (snapshot.Members.FirstOrDefault(member => member.Name == to) is not { } incarnation)
+            return Reject($"{to} is no live member; members are {Names(snapshot.Members)}.");
         if (!hosts.Contains(incarnation))
-            return Refused($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "nobody" : Names(hosts))} may.");
+            return Reject($"{to} may not run {plan.Name} now; {(hosts.IsEmpty ? "nobody" : Names(hosts))} may.");
         if (plan.TierOf(incarnation) > plan.TierOf(hosts[0]))
-            return Refused(
-                $"{plan.Name} would not stay: {(incarnation.FreeBy is null ? $"{hosts[0].Name} is in controller mode" : $"{to} drains, or is a front end")}. Change that first."
-            );
-        if (!isHeard(incarnation))
-            return Refused($"{to} does not answer; nothing was changed.");
+        {
+            var obstacle = incarnation.FreeBy is null
+                ? $"{hosts[0].Name} is in controller mode"
+                : $"{to} drains, or is a front end";
+            return Reject($"{plan.Name} would move again at once: {obstacle}. Change that first.");
+        }
+        if (!isReachable(incarnation))
+            return Reject($"{to} does not answer; nothing was changed.");
         return row.Wanted != to && hosts.Any(h => h.Name == row.Wanted)
-            ? Refused($"{plan.Name} is on its way to {row.Wanted}.")
+            ? Reject($"{plan.Name} is on its way to {row.Wanted}.")
             : null;
 
-        SwitchResult Refused(string reason) => new(false, row.Token, reason);
+        SwitchResult Reject(string reason) => new(false, row.Token, reason);
         static string Names(IEnumerable<Incarnation> incarnations) =>
-            string.Join(", ", incarnations.Select(entry => entry.Name));
+            string.Join(", ", incarnations.Select(member => member.Name));
     }
 
-    /// <summary>What became of a wish that was written; null while nothing has.</summary>
+    /// <summary>Returns the result of a stored move request; null while the move is still in progress.</summary>
     public static SwitchResult? Outcome(string name, string to, long term, ControllerRow row)
     {
         if (row.Token > term && row.IncarnationId != 0)

@@ -1,35 +1,57 @@
 namespace ActorCluster.Events;
 
-/// <summary>Something that happened to the cluster, and that operators want to know.</summary>
-/// <param name="Id">The same for whoever tells of it, so it is kept once.</param>
+/// <summary>
+/// An entry of the cluster's event log for operators, such as a node joining or a controller failing over.
+/// </summary>
+/// <param name="Id">
+/// The deduplication key. All nodes that report the same event use the same id, so it is stored once.
+/// </param>
 /// <param name="Kind">One of <see cref="Kinds"/>.</param>
-/// <param name="Node">Whom it is about.</param>
-/// <param name="Text">One line for people.</param>
+/// <param name="Node">The name of the node that the event is about.</param>
+/// <param name="Text">A one-line description for operators.</param>
 internal sealed record ClusterEvent(string Id, string Kind, string Node, string Text)
 {
-    public const string In = "in",
-        Out = "out",
-        Lost = "lost",
-        Link = "link",
-        Failover = "failover",
-        Store = "store",
-        Checker = "checker",
-        Schedule = "schedule";
+    /// <summary>A node has joined.</summary>
+    public const string In = "in";
 
+    /// <summary>A node has marked itself as down, as in a graceful stop.</summary>
+    public const string Out = "out";
+
+    /// <summary>A member was downed by another node.</summary>
+    public const string Lost = "lost";
+
+    /// <summary>The link between two members is relayed through an intermediate node.</summary>
+    public const string Link = "link";
+
+    /// <summary>A controller has moved to another node.</summary>
+    public const string Failover = "failover";
+
+    /// <summary>The database is unavailable, or available again.</summary>
+    public const string Store = "store";
+
+    /// <summary>A checker, which is a configured health check of a node, reports a change.</summary>
+    public const string Checker = "checker";
+
+    /// <summary>A scheduled run was missed.</summary>
+    public const string Schedule = "schedule";
+
+    /// <summary>A background task reports a change of its health.</summary>
     public const string Task = "task";
 
-    /// <summary>Those that are sent by default. A released receiver may not expect any other.</summary>
+    /// <summary>
+    /// The kinds that are sent by default. Receivers written for a released version may not expect any other.
+    /// </summary>
     public static readonly string[] SentKinds = [In, Out, Lost, Link, Failover, Store, Checker, Schedule];
 
     public static readonly string[] Kinds = [.. SentKinds, Task];
 
-    /// <summary>By the store's clock, once it is kept there.</summary>
+    /// <summary>When the event was stored, by the database's clock.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>From what it was decided; empty where nothing was.</summary>
+    /// <summary>The observations on which the decision was based; empty if the event is not a decision.</summary>
     public string Inputs { get; init; } = "";
 
-    /// <summary>Of which only one node can tell.</summary>
+    /// <summary>Creates an event with a random id. Use it for events that only one node can report.</summary>
     public static ClusterEvent New(string kind, string node, string text) =>
         new($"{kind}-{Guid.NewGuid():n}", kind, node, text);
 }

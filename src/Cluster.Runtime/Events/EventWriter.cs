@@ -3,40 +3,47 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
 
-/// <summary>Writes down what is for people, so that nobody who decides waits for it. While the store is away the newest notes wait. Thread-safe.</summary>
-internal sealed class EventWriter(StoreAddress store, StoreLine line)
+/// <summary>
+/// Writes events and other records for operators in the background, so that the code that reports them never waits for
+/// the database. While the database is unavailable, the newest writes stay queued. Thread-safe.
+/// </summary>
+internal sealed class EventWriter(StoreAddress store, StoreLine connection)
 {
-    private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly Channel<Func<StoreSession, Task>> _notes = Channel.CreateBounded<Func<StoreSession, Task>>(
+    private readonly Channel<Func<StoreSession, Task>> _writes = Channel.CreateBounded<Func<StoreSession, Task>>(
         new BoundedChannelOptions(256) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
-    public void Tell(ClusterEvent happened) =>
+    /// <summary>Queues an event for the event log.</summary>
+    public void Tell(ClusterEvent clusterEvent) =>
         Note(async db =>
         {
             var events = new EventTable(store, db);
-            await events.AddAsync(happened).ConfigureAwait(false);
+            await events.AddAsync(clusterEvent).ConfigureAwait(false);
             await events.TrimAsync().ConfigureAwait(false);
         });
 
-    /// <param name="write">A transaction that may be repeated.</param>
-    public void Note(Func<StoreSession, Task> write) => _notes.Writer.TryWrite(write);
+    /// <summary>Queues a write.</summary>
+    /// <param name="write">The body of a transaction, which may be retried.</param>
+    public void Note(Func<StoreSession, Task> write) => _writes.Writer.TryWrite(write);
 
-    /// <summary>Once stopped, it writes what is left if the store takes it at once.</summary>
+    /// <summary>
+    /// Runs the queued writes. After <paramref name="stop"/>, it writes the remaining ones until one fails.
+    /// </summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        using var over = stop.Register(() => _notes.Writer.TryComplete());
-        await foreach (var write in _notes.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
-            while (!await TryAsync(write).ConfigureAwait(false))
-                await Task.Delay(AgainAfter, stop).ConfigureAwait(false);
+        using var onStop = stop.Register(() => _writes.Writer.TryComplete());
+        await foreach (var write in _writes.Reader.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
+            while (!await TryWriteAsync(write).ConfigureAwait(false))
+                await Task.Delay(RetryDelay, stop).ConfigureAwait(false);
     }
 
-    private async Task<bool> TryAsync(Func<StoreSession, Task> write)
+    private async Task<bool> TryWriteAsync(Func<StoreSession, Task> write)
     {
         try
         {
-            await line.TransactAsync(write).ConfigureAwait(false);
+            await connection.TransactAsync(write).ConfigureAwait(false);
         }
         catch (StoreUnavailableException)
         {

@@ -2,7 +2,15 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Events;
 
-/// <summary>Where something is, since when, where it was before, and why. For people: nothing is decided by it.</summary>
+/// <summary>
+/// Records on which node a shard, media room or controller runs. It only informs operators; no decision depends on it.
+/// </summary>
+/// <param name="Name">The name of the shard, media room or controller.</param>
+/// <param name="Node">The name of its node.</param>
+/// <param name="IncarnationId">The incarnation of that node.</param>
+/// <param name="Why">Why it runs there.</param>
+/// <param name="Before">The name of its previous node; empty if it had none.</param>
+/// <param name="Since">When it came to this node.</param>
 internal sealed record Home(
     string Name,
     string Node,
@@ -12,20 +20,24 @@ internal sealed record Home(
     DateTimeOffset Since = default
 );
 
-/// <summary>One <see cref="Home"/> for each shard of rooms, each media room and each controller.</summary>
+/// <summary>
+/// The table that has a <see cref="Home"/> for each shard of rooms, each media room and each controller. An instance
+/// handles the rows of one of these kinds.
+/// </summary>
 internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind)
 {
     public const string Name = "ac_home";
-    public const string Shard = "shard",
-        Conference = "conference",
-        Controller = "controller";
+    public const string Shard = "shard";
+    public const string Conference = "conference";
+    public const string Controller = "controller";
 
     private readonly string _table = store.Table(Name);
 
     public static string Statement(StoreAddress store) =>
         $"""
             CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-                kind TEXT NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, life BIGINT NOT NULL, why TEXT NOT NULL, former TEXT NOT NULL, since BIGINT NOT NULL, PRIMARY KEY(kind, name))
+                kind TEXT NOT NULL, name TEXT NOT NULL, node TEXT NOT NULL, life BIGINT NOT NULL, why TEXT NOT NULL,
+                former TEXT NOT NULL, since BIGINT NOT NULL, PRIMARY KEY(kind, name))
             """;
 
     public async Task<Dictionary<string, Home>> ReadAsync() =>
@@ -45,13 +57,17 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
                 .ConfigureAwait(false)
         ).ToDictionary(h => h.Name);
 
-    /// <summary>Nothing changes for a home that is on that incarnation already.</summary>
+    /// <summary>
+    /// Inserts or updates the records. A record that already names the same incarnation is left unchanged.
+    /// </summary>
     public Task WriteAsync(params IEnumerable<Home> homes) =>
         db.RunAllAsync(
             homes.Select(home => new StoreStatement(
                 $"""
-                INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs}) ON CONFLICT (kind, name)
-                DO UPDATE SET former = home.node, node = excluded.node, life = excluded.life, why = excluded.why, since = excluded.since WHERE home.life <> excluded.life
+                INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs})
+                ON CONFLICT (kind, name) DO UPDATE SET former = home.node, node = excluded.node, life = excluded.life,
+                    why = excluded.why, since = excluded.since
+                WHERE home.life <> excluded.life
                 """,
                 ("kind", kind),
                 ("name", home.Name),
@@ -61,7 +77,8 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
             ))
         );
 
-    /// <param name="names">A query for those that stay.</param>
-    public Task KeepAsync(string names) =>
-        db.RunAsync($"DELETE FROM {_table} WHERE kind = @kind AND name NOT IN ({names})", ("kind", kind));
+    /// <summary>Deletes all records of this kind except those that a query selects.</summary>
+    /// <param name="namesQuery">An SQL query for the names to keep.</param>
+    public Task KeepAsync(string namesQuery) =>
+        db.RunAsync($"DELETE FROM {_table} WHERE kind = @kind AND name NOT IN ({namesQuery})", ("kind", kind));
 }

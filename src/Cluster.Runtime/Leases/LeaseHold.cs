@@ -3,12 +3,14 @@ using Akka.Coordination;
 
 namespace ActorCluster.Leases;
 
-/// <summary>A lease that this system holds.</summary>
-/// <param name="Lease">Which, and for whom.</param>
-/// <param name="Token">Of this holding.</param>
-/// <param name="AskedAt">Before the statement that renewed it last: the store counts from later.</param>
-/// <param name="Lock">The lock that showed at that time that this process is running.</param>
-/// <param name="Lost">Told once if it ends without having been given back.</param>
+/// <summary>A lease that this actor system holds.</summary>
+/// <param name="Lease">The lease's name, owner and timeouts.</param>
+/// <param name="Token">The fencing token of this acquisition.</param>
+/// <param name="AskedAt">
+/// The timestamp from just before the last renewal was sent. The database counts from a later moment.
+/// </param>
+/// <param name="Lock">The lock that showed, at that renewal, that this process is running.</param>
+/// <param name="Lost">Called once if the lease ends without having been released.</param>
 internal sealed record LeaseHold(
     LeaseSettings Lease,
     long Token,
@@ -17,9 +19,13 @@ internal sealed record LeaseHold(
     Action<Exception?>? Lost
 )
 {
+    /// <summary>Whether the lease should be renewed now.</summary>
     public bool IsDue => Stopwatch.GetElapsedTime(AskedAt) >= Times.HeartbeatInterval;
 
-    /// <summary>It ends here one interval before anybody else can have it.</summary>
+    /// <summary>
+    /// Whether the lease is certainly still held. It expires here one heartbeat interval before another owner can
+    /// acquire it.
+    /// </summary>
     public bool IsSure =>
         Stopwatch.GetElapsedTime(AskedAt)
         < (Lock.IsHeld ? Times.HeartbeatTimeout : WithoutLock(Times)) - Times.HeartbeatInterval;

@@ -10,19 +10,22 @@ using Npgsql;
 
 namespace ActorCluster.Leases;
 
-/// <summary>Keeps all leases of an actor system: what is asked while a statement is under way goes into the next, and one renews them all. Thread-safe.</summary>
+/// <summary>
+/// Acquires, renews and releases all leases of an actor system. Requests that arrive while a statement runs are batched
+/// into the next one, and one statement renews all leases. Thread-safe.
+/// </summary>
 internal sealed class LeaseRenewer
 {
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
-    private const int WishesMax = 100_000;
-    private const int AtOnceMax = 2_000;
-    private static readonly TimeSpan AfterFailure = TimeSpan.FromMilliseconds(200);
-    private static readonly ConditionalWeakTable<ActorSystem, Lazy<LeaseRenewer>> s_keepers = [];
+    private const int QueuedRequestsMax = 100_000;
+    private const int BatchSizeMax = 2_000;
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(200);
+    private static readonly ConditionalWeakTable<ActorSystem, Lazy<LeaseRenewer>> s_renewers = [];
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, LeaseHold> _holds = new(StringComparer.Ordinal);
-    private readonly Queue<LeaseWish> _wishes = new();
+    private readonly Dictionary<string, LeaseHold> _heldLeases = new(StringComparer.Ordinal);
+    private readonly Queue<LeaseWish> _requests = new();
     private readonly SemaphoreSlim _wake = new(0);
     private readonly StoreAddress _store;
     private readonly ILoggingAdapter _log;
@@ -32,53 +35,62 @@ internal sealed class LeaseRenewer
     private LeaseRenewer(ActorSystem system)
     {
         _store = StandaloneOptions.StoreOf(system);
-        (_log, _ended) = (Logging.GetLogger(system, typeof(StoreLease)), system.WhenTerminated);
+        _log = Logging.GetLogger(system, typeof(StoreLease));
+        _ended = system.WhenTerminated;
         _ = Task.Run(RunAsync);
     }
 
+    /// <summary>Returns the actor system's renewer, which the first call creates.</summary>
     public static LeaseRenewer Of(ActorSystem system) =>
-        s_keepers.GetValue(system, s => new(() => new LeaseRenewer(s))).Value;
+        s_renewers.GetValue(system, s => new(() => new LeaseRenewer(s))).Value;
 
-    /// <summary>Null unless this owner holds it for sure.</summary>
+    /// <summary>Returns the lease's fencing token; null unless its owner certainly still holds it.</summary>
     public long? TokenOf(LeaseSettings lease)
     {
         lock (_lock)
-            return HoldOf(lease) is { IsSure: true } hold && !_ended.IsCompleted ? hold.Token : null;
+            return FindHeld(lease) is { IsSure: true } held && !_ended.IsCompleted ? held.Token : null;
     }
 
-    /// <exception cref="LeaseException">The store did not answer, or not in time; the lease is not taken by this call.</exception>
-    public async Task<bool> AskAsync(LeaseWish wish)
+    /// <summary>
+    /// Queues a request and waits for its result, which is false if another owner holds the lease to acquire.
+    /// </summary>
+    /// <exception cref="LeaseException">
+    /// The database failed or did not reply in time. This call has not acquired the lease.
+    /// </exception>
+    public async Task<bool> AskAsync(LeaseWish request)
     {
         lock (_lock)
         {
-            if (!wish.Takes)
-                Forget(wish.Lease);
+            if (!request.Takes)
+                Forget(request.Lease);
             if (_ended.IsCompleted)
                 throw new LeaseException("The actor system has ended.");
-            if (_wishes.Count >= WishesMax)
-                throw new LeaseException($"{WishesMax} calls are already waiting for the database. Retry later.");
-            _wishes.Enqueue(wish);
+            if (_requests.Count >= QueuedRequestsMax)
+                throw new LeaseException(
+                    $"{QueuedRequestsMax} calls are already waiting for the database. Retry later."
+                );
+            _requests.Enqueue(request);
         }
         Wake();
-        var within = wish.Lease.TimeoutSettings.OperationTimeout;
-        using var late = new Timer(
+        var timeout = request.Lease.TimeoutSettings.OperationTimeout;
+        using var timeoutTimer = new Timer(
             _ =>
-                wish.Answer.TrySetException(
-                    new LeaseTimeoutException($"The database has not answered within {within}.")
+                request.Answer.TrySetException(
+                    new LeaseTimeoutException($"The database has not answered within {timeout}.")
                 ),
             null,
-            within,
+            timeout,
             Timeout.InfiniteTimeSpan
         );
-        return await wish.Answer.Task.ConfigureAwait(false);
+        return await request.Answer.Task.ConfigureAwait(false);
     }
 
     private async Task RunAsync()
     {
         await using var table = LeaseTable.At(_store);
-        // By itself: a statement may hang for longer than a lease lasts.
-        await using var clock = new Timer(
-            _ => Lose(hold => !hold.IsSure, "it could not be renewed in time"),
+        // Expiry has its own timer, because a statement may hang for longer than a lease lasts.
+        await using var expiryTimer = new Timer(
+            _ => DropLeases(held => !held.IsSure, "it could not be renewed in time"),
             null,
             Tick,
             Tick
@@ -86,56 +98,67 @@ internal sealed class LeaseRenewer
         while (!_ended.IsCompleted)
         {
             await _wake.WaitAsync(Tick).ConfigureAwait(false);
-            var (wishes, due) = Next();
-            if (wishes.Count == 0 && due.Count == 0)
+            var (requests, due) = TakeNextBatch();
+            if (requests.Count == 0 && due.Count == 0)
                 continue;
             try
             {
                 var liveness = await table.EnterAsync().ConfigureAwait(false);
                 await RenewAsync(table, liveness, due).ConfigureAwait(false);
-                await GrantAsync(table, liveness, wishes).ConfigureAwait(false);
+                await ExecuteRequestsAsync(table, liveness, requests).ConfigureAwait(false);
                 _isFailing = false;
             }
             catch (Exception cause)
             {
-                Fail(wishes, cause);
-                await Task.Delay(AfterFailure).ConfigureAwait(false);
+                Fail(requests, cause);
+                await Task.Delay(PauseAfterFailure).ConfigureAwait(false);
             }
         }
-        Lose(static _ => true, "the actor system has ended");
+        DropLeases(static _ => true, "the actor system has ended");
     }
 
-    /// <summary>Wishes in their order, up to the second one for a name; and all leases, if one of them is due.</summary>
-    private (List<LeaseWish> Wishes, List<LeaseSettings> Due) Next()
+    /// <summary>
+    /// Dequeues requests in order, and stops before the second one for the same lease. Also returns all held leases if
+    /// any of them is due for renewal.
+    /// </summary>
+    private (List<LeaseWish> Wishes, List<LeaseSettings> Due) TakeNextBatch()
     {
         lock (_lock)
         {
-            var wishes = new Dictionary<string, LeaseWish>(StringComparer.Ordinal);
+            var requests = new Dictionary<string, LeaseWish>(StringComparer.Ordinal);
             while (
-                wishes.Count < AtOnceMax && _wishes.TryPeek(out var wish) && !wishes.ContainsKey(wish.Lease.LeaseName)
+                requests.Count < BatchSizeMax
+                && _requests.TryPeek(out var request)
+                && !requests.ContainsKey(request.Lease.LeaseName)
             )
             {
-                _wishes.Dequeue();
-                if (!wish.Takes)
-                    Forget(wish.Lease); // It may have been taken since this was asked.
-                else if (wish.Answer.Task.IsCompleted || AnswerFromMemory(wish))
+                _requests.Dequeue();
+                if (!request.Takes)
+                    Forget(request.Lease); // The lease may have been acquired since the release was queued.
+                else if (request.Answer.Task.IsCompleted || TryCompleteFromMemory(request))
                     continue;
-                wishes[wish.Lease.LeaseName] = wish;
+                requests[request.Lease.LeaseName] = request;
             }
-            if (_wishes.Count > 0)
+            if (_requests.Count > 0)
                 Wake();
-            return ([.. wishes.Values], _holds.Values.Any(h => h.IsDue) ? [.. _holds.Values.Select(h => h.Lease)] : []);
+            List<LeaseSettings> due = _heldLeases.Values.Any(h => h.IsDue)
+                ? [.. _heldLeases.Values.Select(h => h.Lease)]
+                : [];
+            return ([.. requests.Values], due);
         }
     }
 
-    private bool AnswerFromMemory(LeaseWish wish)
+    /// <summary>
+    /// Completes a request for a lease that this actor system already holds. Returns false if the database must decide.
+    /// </summary>
+    private bool TryCompleteFromMemory(LeaseWish request)
     {
-        if (_holds.GetValueOrDefault(wish.Lease.LeaseName) is not { IsSure: true } hold)
+        if (_heldLeases.GetValueOrDefault(request.Lease.LeaseName) is not { IsSure: true } held)
             return false;
-        var isOwn = hold.Lease.OwnerName == wish.Lease.OwnerName;
+        var isOwn = held.Lease.OwnerName == request.Lease.OwnerName;
         if (isOwn)
-            _holds[wish.Lease.LeaseName] = hold with { Lost = wish.Lost ?? hold.Lost };
-        wish.Answer.TrySetResult(isOwn);
+            _heldLeases[request.Lease.LeaseName] = held with { Lost = request.Lost ?? held.Lost };
+        request.Answer.TrySetResult(isOwn);
         return true;
     }
 
@@ -143,82 +166,89 @@ internal sealed class LeaseRenewer
     {
         if (due.Count == 0)
             return;
-        var askedAt = Stopwatch.GetTimestamp();
-        var kept = await table.RenewAsync(due).ConfigureAwait(false);
+        var sentAt = Stopwatch.GetTimestamp();
+        var renewedTokens = await table.RenewAsync(due).ConfigureAwait(false);
         lock (_lock)
         {
-            Lose(
-                hold => kept.GetValueOrDefault(hold.Lease.LeaseName) != hold.Token,
+            DropLeases(
+                held => renewedTokens.GetValueOrDefault(held.Lease.LeaseName) != held.Token,
                 "the database lists another holder"
             );
-            foreach (var (name, hold) in _holds.Where(h => h.Value.IsSure).ToList())
-                _holds[name] = hold with { AskedAt = askedAt, Lock = liveness };
+            foreach (var (name, held) in _heldLeases.Where(h => h.Value.IsSure).ToList())
+                _heldLeases[name] = held with { AskedAt = sentAt, Lock = liveness };
         }
     }
 
-    private async Task GrantAsync(LeaseTable table, LivenessLock liveness, List<LeaseWish> wishes)
+    private async Task ExecuteRequestsAsync(LeaseTable table, LivenessLock liveness, List<LeaseWish> requests)
     {
-        await table.ReleaseAsync([.. wishes.Where(w => !w.Takes).Select(w => w.Lease)]).ConfigureAwait(false);
-        var askedAt = Stopwatch.GetTimestamp();
-        var taken = await table.TakeAsync([.. wishes.Where(w => w.Takes).Select(w => w.Lease)]).ConfigureAwait(false);
+        await table
+            .ReleaseAsync([.. requests.Where(request => !request.Takes).Select(request => request.Lease)])
+            .ConfigureAwait(false);
+        var sentAt = Stopwatch.GetTimestamp();
+        var acquiredTokens = await table
+            .TakeAsync([.. requests.Where(request => request.Takes).Select(request => request.Lease)])
+            .ConfigureAwait(false);
         lock (_lock)
         {
-            Lose(hold => taken.ContainsKey(hold.Lease.LeaseName), "it could not be renewed in time");
-            foreach (var wish in wishes)
+            DropLeases(held => acquiredTokens.ContainsKey(held.Lease.LeaseName), "it could not be renewed in time");
+            foreach (var request in requests)
             {
-                var hold = taken.TryGetValue(wish.Lease.LeaseName, out var token)
-                    ? new LeaseHold(wish.Lease, token, askedAt, liveness, wish.Lost)
+                var held = acquiredTokens.TryGetValue(request.Lease.LeaseName, out var token)
+                    ? new LeaseHold(request.Lease, token, sentAt, liveness, request.Lost)
                     : null;
-                if (hold is { IsSure: false })
-                    wish.Answer.TrySetException(
+                if (held is { IsSure: false })
+                    request.Answer.TrySetException(
                         new LeaseTimeoutException("The database took longer than the lease lasts.")
                     );
-                // The row of one who has given up is not renewed, and runs out.
-                else if (wish.Answer.TrySetResult(hold is not null || !wish.Takes) && hold is not null)
-                    _holds[wish.Lease.LeaseName] = hold;
+                // If the caller has timed out, the lease is not recorded here, so its row is not renewed and expires.
+                else if (request.Answer.TrySetResult(held is not null || !request.Takes) && held is not null)
+                    _heldLeases[request.Lease.LeaseName] = held;
             }
         }
     }
 
-    private void Fail(List<LeaseWish> wishes, Exception cause)
+    private void Fail(List<LeaseWish> requests, Exception cause)
     {
-        var why =
-            $"Leases cannot be kept in {StoreLocation.Describe(_store)}: "
-            + cause.InnerException switch
-            {
-                PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } refusal
-                    when cause is not ClusterStartException =>
-                    $"{refusal.MessageText}. GRANT USAGE ON SCHEMA {_store.Schema}, and SELECT, INSERT, UPDATE ON {_store.Table(LeaseTable.Name)} to its user.",
-                PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnly,
-                _ => StoreErrors.WithCauses(cause).ReplaceLineEndings(" "),
-            };
+        var detail = cause.InnerException switch
+        {
+            PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } rejection
+                when cause is not ClusterStartException =>
+                $"{rejection.MessageText}. GRANT USAGE ON SCHEMA {_store.Schema}, and SELECT, INSERT, "
+                    + $"UPDATE ON {_store.Table(LeaseTable.Name)} to its user.",
+            PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => PostgresHosts.ReadOnly,
+            _ => StoreErrors.WithCauses(cause).ReplaceLineEndings(" "),
+        };
+        var reason = $"Leases cannot be kept in {StoreLocation.Describe(_store)}: {detail}";
         if (!_isFailing)
-            _log.Warning("{0}", why);
+            _log.Warning("{0}", reason);
         _isFailing = true;
-        foreach (var wish in wishes)
-            wish.Answer.TrySetException(new LeaseException(why));
+        foreach (var request in requests)
+            request.Answer.TrySetException(new LeaseException(reason));
     }
 
-    private void Lose(Func<LeaseHold, bool> isLost, string why)
+    /// <summary>Drops the leases that match, and calls their owners' callbacks on the thread pool.</summary>
+    private void DropLeases(Func<LeaseHold, bool> isLost, string reason)
     {
         lock (_lock)
         {
-            foreach (var (name, hold) in _holds.Where(h => isLost(h.Value)).ToList())
+            foreach (var (name, held) in _heldLeases.Where(h => isLost(h.Value)).ToList())
             {
-                _holds.Remove(name);
-                if (hold.Lost is { } tell)
-                    _ = Task.Run(() => tell(new LeaseException($"The lease {name} is lost: {why}.")));
+                _heldLeases.Remove(name);
+                if (held.Lost is { } onLost)
+                    _ = Task.Run(() => onLost(new LeaseException($"The lease {name} is lost: {reason}.")));
             }
         }
     }
 
-    private LeaseHold? HoldOf(LeaseSettings lease) =>
-        _holds.GetValueOrDefault(lease.LeaseName) is { } hold && hold.Lease.OwnerName == lease.OwnerName ? hold : null;
+    private LeaseHold? FindHeld(LeaseSettings lease) =>
+        _heldLeases.GetValueOrDefault(lease.LeaseName) is { } held && held.Lease.OwnerName == lease.OwnerName
+            ? held
+            : null;
 
     private void Forget(LeaseSettings lease)
     {
-        if (HoldOf(lease) is not null)
-            _holds.Remove(lease.LeaseName);
+        if (FindHeld(lease) is not null)
+            _heldLeases.Remove(lease.LeaseName);
     }
 
     private void Wake()

@@ -1,17 +1,21 @@
 namespace ActorCluster.Leases;
 
-/// <summary>A lock that is released when its process ends. It shows others that the holder of leases is running.</summary>
+/// <summary>
+/// A lock that is released when its process ends. It shows others that the holder of leases is running.
+/// </summary>
 /// <param name="server">The value of <see cref="Server"/>.</param>
 internal sealed class LivenessLock(long server) : IDisposable
 {
     private readonly CancellationTokenSource _released = new();
 
-    /// <summary>The run of the PostgreSQL server in which it was taken; 0 on SQLite.</summary>
+    /// <summary>Identifies the run of the PostgreSQL server in which the lock was taken; 0 on SQLite.</summary>
     public long Server => server;
 
     public bool IsHeld => !_released.IsCancellationRequested;
 
-    /// <summary>Cancelled by <see cref="Dispose"/>. The code that took the lock then closes its file or session.</summary>
+    /// <summary>
+    /// Cancelled by <see cref="Dispose"/>. The code that took the lock then closes its file or session.
+    /// </summary>
     public CancellationToken Released => _released.Token;
 
     public void Dispose() => _released.Cancel();

@@ -4,7 +4,9 @@ using Akka.Coordination;
 
 namespace ActorCluster.Leases;
 
-/// <summary>On SQLite, the holder of leases locks a file beside the database, which it cannot lose while it runs.</summary>
+/// <summary>
+/// On SQLite, the holder of leases locks a file beside the database, which it cannot lose while it runs.
+/// </summary>
 internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
 {
     protected override string ServerValue => "@server";
@@ -13,18 +15,20 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
 
     private string Folder => SqliteMembershipTable.FolderOf(Store);
 
-    protected override Task<bool> IsProvidedAsync(StoreLine line) => Task.FromResult(false);
+    protected override Task<bool> IsProvidedAsync(StoreLine connection) => Task.FromResult(false);
 
     protected override Task<LivenessLock> TakeLockAsync(long incarnationId)
     {
         Directory.CreateDirectory(Folder);
         var file = Open(incarnationId);
-        var taken = new LivenessLock(0);
-        taken.Released.Register(file.Dispose);
+        var liveness = new LivenessLock(0);
+        liveness.Released.Register(file.Dispose);
         if (!IsFree(incarnationId))
-            return Task.FromResult(taken);
-        taken.Dispose();
-        throw new IOException($"{Folder} is on a file system that keeps no locks. Put the database on a local disk.");
+            return Task.FromResult(liveness);
+        liveness.Dispose();
+        throw new IOException(
+            $"{Folder} is on a file system that does not support locks. Put the database on a local disk."
+        );
     }
 
     protected override string? CrashCondition(long incarnationId) => IsFree(incarnationId) ? "" : null;
@@ -38,7 +42,7 @@ internal sealed class SqliteLeaseTable(StoreAddress store) : LeaseTable(store)
             Open(incarnationId).Dispose();
             return true;
         }
-        catch (Exception held) when (held is IOException or UnauthorizedAccessException)
+        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
             return false;
         }

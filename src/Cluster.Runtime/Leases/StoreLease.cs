@@ -4,15 +4,16 @@ using Akka.Coordination;
 namespace ActorCluster.Leases;
 
 /// <summary>
-/// A lease of Akka.NET in SQLite or PostgreSQL, for its singletons, shards and resolver, and for work of your own. Thread-safe.
+/// An Akka.NET lease that is stored in SQLite or PostgreSQL. Use it for Akka's singletons, shards and split-brain
+/// resolver, or for your own work. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A node has it at <see cref="ConfigPath"/>. Another system names it as <c>lease-class</c>, and the database as
-/// <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.
+/// On an ActorCluster node, it is configured at <see cref="ConfigPath"/>. In any other actor system, name this type as
+/// <c>lease-class</c>, and the database as <c>actorcluster.store.sqlite</c> or <c>.postgres</c>.
 /// </remarks>
 public sealed class StoreLease : Lease
 {
-    /// <summary>What <c>use-lease</c> and <see cref="LeaseProvider.GetLease"/> take.</summary>
+    /// <summary>The configuration path to pass to <c>use-lease</c> and <see cref="LeaseProvider.GetLease"/>.</summary>
     public const string ConfigPath = "actorcluster.lease";
 
     /// <summary>The section at <see cref="ConfigPath"/>, which a node adds as a fallback.</summary>
@@ -24,55 +25,56 @@ public sealed class StoreLease : Lease
         }
         """;
 
-    private const int NameMax = 500; // PostgreSQL's index takes 2,700 bytes.
+    private const int NameMax = 500; // An entry of a PostgreSQL index has at most 2,700 bytes.
 
-    private readonly LeaseRenewer _keeper;
+    private readonly LeaseRenewer _renewer;
 
     /// <summary>Called by <see cref="LeaseProvider"/>.</summary>
-    /// <exception cref="ArgumentException">A name cannot be stored, or renewals are asked for too often.</exception>
+    /// <exception cref="ArgumentException">A name cannot be stored, or the heartbeat interval is too short.</exception>
     public StoreLease(LeaseSettings settings, ExtendedActorSystem system)
         : base(settings)
     {
         ArgumentNullException.ThrowIfNull(settings);
-        // Many share a statement, which one bad name would fail for all.
+        // Many leases share one statement, so one invalid name would make it fail for all.
         foreach (var name in (string[])[settings.LeaseName, settings.OwnerName])
         {
             if (name is not { Length: > 0 and <= NameMax } || name.EnumerateRunes().Any(c => c.Value is 0 or 0xFFFD))
                 throw new ArgumentException(
-                    $"Names of a lease and of its owner have 1 to {NameMax} whole characters, and no NUL.",
+                    $"Names of a lease and of its owner have 1 to {NameMax} valid Unicode characters, and no NUL.",
                     nameof(settings)
                 );
         }
         if (settings.TimeoutSettings.HeartbeatInterval < 2 * LeaseRenewer.Tick)
             throw new ArgumentException(
-                $"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.",
+                $"heartbeat-interval is {settings.TimeoutSettings.HeartbeatInterval}; "
+                    + $"give {2 * LeaseRenewer.Tick.TotalMilliseconds} ms or more.",
                 nameof(settings)
             );
-        _keeper = LeaseRenewer.Of(system);
+        _renewer = LeaseRenewer.Of(system);
     }
 
     /// <summary>
-    /// Higher with each new holding; null while the lease is not held. Hand it on with effects, and refuse there what has a lower
-    /// one than was seen.
+    /// The fencing token, which grows with each acquisition; null while the lease is not held. Pass it along with each
+    /// effect. The target must reject tokens lower than the highest it has seen.
     /// </summary>
-    public long? Token => _keeper.TokenOf(Settings);
+    public long? Token => _renewer.TokenOf(Settings);
 
     /// <inheritdoc />
     public override Task<bool> Acquire() => Acquire(null);
 
     /// <inheritdoc />
     public override Task<bool> Acquire(Action<Exception?>? leaseLostCallback) =>
-        _keeper.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
+        _renewer.AskAsync(new LeaseWish(Settings, Takes: true, leaseLostCallback));
 
     /// <summary>
-    /// Releases the lease, which this node stops holding at once. Returns true when the database has recorded the release, even
-    /// if the lease was not held.
+    /// Releases the lease, which this node stops holding at once. Returns true when the database has recorded the
+    /// release, even if the lease was not held.
     /// </summary>
-    public override Task<bool> Release() => _keeper.AskAsync(new LeaseWish(Settings, Takes: false, null));
+    public override Task<bool> Release() => _renewer.AskAsync(new LeaseWish(Settings, Takes: false, null));
 
     /// <summary>
-    /// Whether it is held, by the time that has passed since it was renewed: right also in a process that was frozen. Asks
-    /// nobody.
+    /// Returns whether the lease is held, judging by the time since its last renewal. It makes no remote call, and is
+    /// also correct after a process pause.
     /// </summary>
     public override bool CheckLease() => Token is not null;
 }

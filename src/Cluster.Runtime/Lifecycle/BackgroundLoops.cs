@@ -4,19 +4,22 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Work in the background that is stopped together. One that throws is logged, and begun again. Thread-safe.</summary>
+/// <summary>
+/// A group of background loops that are stopped together. If a loop throws, the exception is logged and the loop is
+/// restarted. Thread-safe.
+/// </summary>
 internal sealed class BackgroundLoops
 {
-    private static readonly TimeSpan AgainAfter = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly ConcurrentBag<Task> _all = [];
+    private readonly ConcurrentBag<Task> _loops = [];
 
     public void Start(Func<CancellationToken, Task> run, ILogger log) =>
-        _all.Add(
+        _loops.Add(
             Task.Run(async () =>
             {
-                for (; ; await Task.Delay(AgainAfter, _stop.Token).ConfigureAwait(false))
+                for (; ; await Task.Delay(RestartDelay, _stop.Token).ConfigureAwait(false))
                 {
                     try
                     {
@@ -34,6 +37,6 @@ internal sealed class BackgroundLoops
     public async Task StopAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
-        await Task.WhenAll(_all).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(_loops).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }

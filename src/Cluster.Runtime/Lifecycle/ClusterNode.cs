@@ -8,7 +8,10 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>The features of one actor system. A host has one node incarnation; to rejoin, the application builds another host.</summary>
+/// <summary>
+/// A node, which is the list of features of one actor system. A host has one node incarnation; to rejoin, the
+/// application builds another host.
+/// </summary>
 internal sealed class ClusterNode
 {
     private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, ClusterNode> s_nodes = [];
@@ -18,13 +21,13 @@ internal sealed class ClusterNode
     private ClusterNode(
         NodeState state,
         IConfigurationSection settings,
-        Func<ControllerRegistry, MembershipFeature> membership
+        Func<ControllerRegistry, MembershipFeature> createMembership
     )
     {
         State = state;
         Settings = settings;
         Controllers = new ControllerRegistry(settings, state.Store.IsPostgres);
-        Membership = membership(Controllers);
+        Membership = createMembership(Controllers);
         _features = [Membership, new ControllersFeature(state, Controllers)];
         Stages = new NodeStages(state, Membership, _features, Doubts, Migrations);
     }
@@ -43,10 +46,14 @@ internal sealed class ClusterNode
     /// <summary>Warnings about settings that are probably mistakes. They are logged at the start.</summary>
     public List<string> Doubts { get; } = [];
 
-    /// <summary>Tables of the application's own, which are created after ours.</summary>
+    /// <summary>
+    /// The migrations of the application's own tables, which are applied after those of the features.
+    /// </summary>
     public List<Migration> Migrations { get; } = [];
 
-    /// <summary>The node of an actor system. If the application runs its own cluster and there is none yet, one is added.</summary>
+    /// <summary>
+    /// Returns the node of an actor system. If the application runs its own cluster and has no node yet, one is added.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
     /// <exception cref="ClusterStartException">There is no database that the node can use.</exception>
     public static ClusterNode Of(AkkaConfigurationBuilder akka) =>
@@ -55,15 +62,17 @@ internal sealed class ClusterNode
     public static ClusterNode? Find(AkkaConfigurationBuilder akka) =>
         s_nodes.TryGetValue(akka, out var node) ? node : null;
 
-    /// <summary>Gives an actor system its node. The caller decides when <see cref="NodeStages"/> starts.</summary>
+    /// <summary>
+    /// Adds a node to an actor system. The caller decides when to start its <see cref="NodeStages"/>.
+    /// </summary>
     public static ClusterNode Add(
         AkkaConfigurationBuilder akka,
         NodeState state,
         IConfigurationSection settings,
-        Func<ControllerRegistry, MembershipFeature> membership
+        Func<ControllerRegistry, MembershipFeature> createMembership
     )
     {
-        var node = new ClusterNode(state, settings, membership);
+        var node = new ClusterNode(state, settings, createMembership);
         node.Doubts.AddRange(state.Options.Store.Doubts());
         s_nodes.Add(akka, node);
         akka.Setups.OfType<StorePasswordSetup>().LastOrDefault()?.ApplyTo(state.Store);
@@ -72,17 +81,18 @@ internal sealed class ClusterNode
     }
 
     /// <summary>Rejects a call that would give an actor system a second node.</summary>
-    /// <exception cref="InvalidOperationException">It has one.</exception>
+    /// <exception cref="InvalidOperationException">The actor system already has a node.</exception>
     public static void ExpectNone(AkkaConfigurationBuilder akka, string call)
     {
         if (Find(akka) is null)
             return;
         throw new InvalidOperationException(
-            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, WithController and the like."
+            $"{call} comes too late. Call either WithClusterNode or WithClusterStore, once, before WithChatRooms, "
+                + "WithController and the like."
         );
     }
 
-    /// <summary>To be called before the actor system starts.</summary>
+    /// <summary>Adds a feature. Call it before the actor system starts.</summary>
     public T Add<T>(T feature)
         where T : NodeFeature
     {

@@ -10,17 +10,27 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>For an application that runs its own Akka.NET cluster.</summary>
+/// <summary>
+/// Configures ActorCluster's database and services, mainly for an application that runs its own Akka.NET cluster.
+/// </summary>
 public static class ClusterStoreExtensions
 {
     /// <summary>
-    /// Names the database for our tables, and gives the other settings. Without this call, or if the section names no database, the tables
-    /// go into the database of the application's SQL journal.
+    /// Sets the database for ActorCluster's tables, and its other settings. Without this call, or if the section names
+    /// no database, the tables go into the database of the application's SQL journal.
     /// </summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>: after <c>WithClustering</c>, before <c>WithChatRooms</c> and the like.</param>
-    /// <param name="section">The section <c>Cluster</c>, or just a section with the key <c>Sqlite</c> or <c>Postgres</c>.</param>
-    /// <exception cref="InvalidOperationException">The actor system has no cluster, or the call comes too late.</exception>
-    /// <exception cref="ClusterStartException">Settings are invalid, or there is no usable database; one line for each fault.</exception>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>: after <c>WithClustering</c>, before <c>WithChatRooms</c> and the like.
+    /// </param>
+    /// <param name="section">
+    /// The section <c>Cluster</c>, or just a section with the key <c>Sqlite</c> or <c>Postgres</c>.
+    /// </param>
+    /// <exception cref="InvalidOperationException">
+    /// The actor system has no cluster, or the call comes too late.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid, or there is no usable database. The message has one line for each error.
+    /// </exception>
     public static AkkaConfigurationBuilder WithClusterStore(
         this AkkaConfigurationBuilder akka,
         IConfigurationSection section
@@ -29,18 +39,20 @@ public static class ClusterStoreExtensions
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
         ClusterNode.ExpectNone(akka, nameof(WithClusterStore));
-        ExistingCluster.Attach(akka, NamesADatabase(section) ? AsStoreOfACluster(section) : section);
+        ExistingCluster.Attach(akka, NamesADatabase(section) ? WrapInClusterSection(section) : section);
         return akka;
     }
 
     /// <summary>
-    /// Gets the PostgreSQL password from a callback, as for the expiring tokens of cloud databases. It replaces <c>Password</c> and
-    /// <c>Passfile</c> for all connections of the actor system and for scheduled backups. On SQLite it is never called.
+    /// Gets the PostgreSQL password from a callback, as for the expiring tokens of cloud databases. It replaces
+    /// <c>Password</c> and <c>Passfile</c> for all connections of the actor system and for scheduled backups. On SQLite
+    /// it is never called.
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, before or after ActorCluster's other methods.</param>
     /// <param name="password">
-    /// Returns a password that is valid now. It is called when a connection opens, unless it has answered within the last 2 seconds, and is
-    /// cancelled after 15 seconds. If it throws, the node logs the exception's message, counts the database as unavailable, and asks again.
+    /// Returns a password that is valid now. It is called when a connection opens, unless it has returned one within
+    /// the last 2 seconds, and is cancelled after 15 seconds. If it throws, the node logs the exception's message,
+    /// treats the database as unavailable, and retries.
     /// </param>
     public static AkkaConfigurationBuilder WithStorePassword(
         this AkkaConfigurationBuilder akka,
@@ -55,7 +67,10 @@ public static class ClusterStoreExtensions
         return akka.AddSetup(setup);
     }
 
-    /// <summary>Adds <see cref="IControllers"/> and <see cref="IDrains"/>. <c>AddClusterServices</c> of ActorCluster.Core includes it.</summary>
+    /// <summary>
+    /// Adds <see cref="IControllers"/> and <see cref="IDrains"/>. <c>AddClusterServices</c> of ActorCluster.Core
+    /// includes it.
+    /// </summary>
     public static IServiceCollection AddClusterRuntime(this IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
@@ -75,7 +90,7 @@ public static class ClusterStoreExtensions
     private static bool NamesADatabase(IConfigurationSection section) =>
         section[nameof(StoreOptions.Sqlite)] is not null || SecretFiles.IsGiven(section, nameof(StoreOptions.Postgres));
 
-    private static IConfigurationSection AsStoreOfACluster(IConfigurationSection store) =>
+    private static IConfigurationSection WrapInClusterSection(IConfigurationSection store) =>
         new ConfigurationBuilder()
             .AddInMemoryCollection(
                 store

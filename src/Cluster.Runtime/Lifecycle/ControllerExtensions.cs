@@ -6,21 +6,26 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Adds work that runs once in the cluster.</summary>
+/// <summary>Adds controllers, which are work that runs on one node of the cluster at a time.</summary>
 public static class ControllerExtensions
 {
     /// <summary>
-    /// Runs <typeparamref name="T"/> on one node of the cluster at a time. Add it alike on all nodes, or name those that have it
-    /// in <see cref="ControllerOptions.Hosts"/>.
+    /// Runs <typeparamref name="T"/> on one node of the cluster at a time. Add it in the same way on all nodes, or name
+    /// the nodes that have it in <see cref="ControllerOptions.Hosts"/>.
     /// </summary>
-    /// <typeparam name="T">The work; its constructor gets services of the program.</typeparam>
+    /// <typeparam name="T">The controller. Its constructor can take the application's services.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
-    /// <param name="configure">Where it runs; <c>Cluster:Controllers:NAME</c> may change it.</param>
+    /// <param name="configure">Sets where the controller runs. <c>Cluster:Controllers:NAME</c> overrides it.</param>
     /// <param name="name">
-    /// 1 to 64 letters, digits, '-', '_' or '.'; null: of the type, as <c>nightly-report</c> of <c>NightlyReport</c>.
+    /// 1 to 64 letters, digits, '-', '_' or '.'. Null derives the name from the type: <c>NightlyReport</c> becomes
+    /// <c>nightly-report</c>.
     /// </param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">Settings are invalid; one line for each fault.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid. The message has one line for each error.
+    /// </exception>
     public static AkkaConfigurationBuilder WithController<T>(
         this AkkaConfigurationBuilder akka,
         Action<ControllerOptions>? configure = null,

@@ -10,14 +10,19 @@ internal sealed class ControllersFeature(NodeState node, ControllerRegistry cont
 {
     public override IEnumerable<string?> Warnings => controllers.Host?.Warnings ?? [];
 
-    /// <summary>After <see cref="NodeFeature.Configure"/>, in which other features add theirs.</summary>
+    /// <summary>
+    /// Checks the controllers' settings. It runs after <see cref="NodeFeature.Configure"/>, in which other features add
+    /// their controllers.
+    /// </summary>
     public override Task BeforeDatabaseAsync(NodeContext context)
     {
         controllers.RejectUnknownSettings();
         return Task.CompletedTask;
     }
 
-    /// <summary>From here on the proxies of singleton actors find those that run on other nodes.</summary>
+    /// <summary>
+    /// Starts reading the controllers' rows, so that the proxies of singleton actors find singletons on other nodes.
+    /// </summary>
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
         if (controllers.Setups.IsEmpty || node.IsStopping)

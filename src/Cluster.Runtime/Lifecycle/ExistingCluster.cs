@@ -10,46 +10,59 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Adds a node to an actor system whose cluster the application runs. It sets no key below <c>akka</c> that the application reads.</summary>
+/// <summary>
+/// Adds a node to an actor system whose cluster the application runs. It sets no key below <c>akka</c> that the
+/// application reads.
+/// </summary>
 internal static class ExistingCluster
 {
-    /// <summary>Settings of discovery, transport and downing, which are the application's here.</summary>
-    private static readonly string[] s_ofOwnCluster = ["Node:Link", "Node:Bind", "Node:Roles", "Downing"];
+    /// <summary>
+    /// The settings of discovery, transport and downing. They are ignored here, because the application configures
+    /// those.
+    /// </summary>
+    private static readonly string[] s_ignoredKeys = ["Node:Link", "Node:Bind", "Node:Roles", "Downing"];
 
-    /// <param name="akka">After <c>WithClustering</c>.</param>
+    /// <summary>Creates the node, and starts it after the application's actors.</summary>
+    /// <param name="akka">The actor system's builder, after <c>WithClustering</c>.</param>
     /// <param name="section">A section like <c>Cluster</c>; null for the defaults.</param>
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
-    /// <exception cref="ClusterStartException">Settings are invalid, or there is no database that the node can use.</exception>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid, or there is no database that the node can use.
+    /// </exception>
     public static ClusterNode Attach(AkkaConfigurationBuilder akka, IConfigurationSection? section)
     {
         var config = akka.Configuration.GetOrElse(Config.Empty);
         if (!HasCluster(akka, config))
         {
             throw new InvalidOperationException(
-                "This actor system has no cluster yet. Inside AddAkka, first call your own .WithRemoting(...).WithClustering(...), "
+                "This actor system has no cluster yet. "
+                    + "Inside AddAkka, first call your own .WithRemoting(...).WithClustering(...), "
                     + "or .WithClusterNode(...) to let ActorCluster run the cluster."
             );
         }
 
         section ??= new ConfigurationBuilder().Build().GetSection("Cluster");
         var options = new RuntimeOptions { Node = { Name = DefaultName(config) } };
-        var (unread, _, doubts) = ClusterOptionsBinder.Bind(options, OwnKeysOf(section));
-        if (unread.IsEmpty && options.Store.IsEmpty)
+        var (bindErrors, _, warnings) = ClusterOptionsBinder.Bind(options, RuntimeKeysOf(section));
+        if (bindErrors.IsEmpty && options.Store.IsEmpty)
             options.Store = JournalDatabase.Of(config);
         options.Downing = new DowningOptions();
-        if (unread.AddRange(unread.IsEmpty ? options.Faults() : []) is { IsEmpty: false } faults)
-            throw new ClusterStartException(string.Join('\n', faults));
+        var errors = bindErrors.IsEmpty ? bindErrors.AddRange(options.Faults()) : bindErrors;
+        if (!errors.IsEmpty)
+            throw new ClusterStartException(string.Join('\n', errors));
 
         var state = new NodeState(options, ownsCluster: false);
         var node = ClusterNode.Add(akka, state, section, _ => new ExistingClusterFeature(state));
-        node.Doubts.AddRange(doubts);
+        node.Doubts.AddRange(warnings);
         node.Doubts.AddRange(
-            from key in s_ofOwnCluster
+            from key in s_ignoredKeys
             where section.GetSection(key).Exists()
-            select $"{section.Path}:{key} is ignored: the application runs this cluster, with its own Akka.NET settings. Remove it."
+            select $"{section.Path}:{key} is ignored: "
+                + "the application runs this cluster, with its own Akka.NET settings. Remove it."
         );
 
-        // After all of the application's actors and regions. The rest is not awaited, since the application may form its cluster later.
+        // The startup action runs after all of the application's actors and regions have started. It does not await the
+        // later stages, because the application may form its cluster afterwards.
         akka.AddHocon(StoreLease.DefaultSettings, HoconAddMode.Append)
             .AddStartup(
                 (system, registry) =>
@@ -61,23 +74,28 @@ internal static class ExistingCluster
         return node;
     }
 
-    /// <summary>The host and port of the actor system, so that the name is unique in the cluster and survives a restart.</summary>
+    /// <summary>
+    /// Derives a node name from the actor system's host and port, so that it is unique in the cluster and survives a
+    /// restart.
+    /// </summary>
     internal static string DefaultName(Config config)
     {
-        var host = Remote("public-hostname") ?? Remote("hostname");
+        var host = RemoteSetting("public-hostname") ?? RemoteSetting("hostname");
         if (host is null or "0.0.0.0" or "::" or "localhost" or "127.0.0.1" or "::1")
             host = Environment.MachineName;
         if (!IPAddress.TryParse(host, out _))
             host = host.Split('.')[0];
-        var port = new[] { Remote("public-port"), Remote("port") }.FirstOrDefault(value => value is not (null or "0"))
+        var port = new[] { RemoteSetting("public-port"), RemoteSetting("port") }.FirstOrDefault(value =>
+            value is not (null or "0")
+        )
             ?? $"{Guid.NewGuid():n}"[..8];
-        var letters = string.Concat(
+        var hostPart = string.Concat(
                 host.Select(letter => char.IsAsciiLetterOrDigit(letter) || letter == '.' ? letter : '-')
             )
             .Trim('-', '.');
-        return $"{letters[..Math.Min(letters.Length, 55)]}-{port}".TrimStart('-');
+        return $"{hostPart[..Math.Min(hostPart.Length, 55)]}-{port}".TrimStart('-');
 
-        string? Remote(string key) =>
+        string? RemoteSetting(string key) =>
             config.HasPath($"akka.remote.dot-netty.tcp.{key}")
             && config.GetString($"akka.remote.dot-netty.tcp.{key}") is { Length: > 0 } value
                 ? value
@@ -91,8 +109,11 @@ internal static class ExistingCluster
             && config.GetString("akka.actor.provider").Contains("cluster", StringComparison.OrdinalIgnoreCase)
         );
 
-    /// <summary>The other keys belong to features of ActorCluster.Core, which checks them.</summary>
-    private static IConfigurationSection OwnKeysOf(IConfigurationSection section)
+    /// <summary>
+    /// Returns only the keys of <see cref="RuntimeOptions"/>. The others belong to features of ActorCluster.Core, which
+    /// validates them.
+    /// </summary>
+    private static IConfigurationSection RuntimeKeysOf(IConfigurationSection section)
     {
         var own = section
             .GetChildren()

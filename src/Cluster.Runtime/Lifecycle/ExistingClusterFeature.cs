@@ -8,13 +8,16 @@ using Akka.Cluster;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Membership in a cluster that the application runs: a row that follows Akka.Cluster, for controllers, jobs and media.</summary>
+/// <summary>
+/// Membership in a cluster that the application runs. The node keeps a row in the membership table that mirrors its
+/// state in Akka.Cluster, because controllers, jobs and media need one.
+/// </summary>
 internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature(node, known: null)
 {
-    /// <summary>Akka.Remote's default, for which our messages are sized.</summary>
+    /// <summary>Akka.Remote's default frame size, for which ActorCluster's messages are sized.</summary>
     private const int FrameBytesMin = 128_000;
 
-    public override IEnumerable<string?> Warnings => [OfFrames(), .. base.Warnings];
+    public override IEnumerable<string?> Warnings => [FrameSizeWarning(), .. base.Warnings];
 
     public override async Task<MembershipAgent> CreateAsync(NodeContext context)
     {
@@ -57,24 +60,23 @@ internal sealed class ExistingClusterFeature(NodeState node) : MembershipFeature
 
     public override async Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        if (
-            await SameDatabase
-                .FindMemberOnOtherDatabaseAsync(context.System, membership.Self)
-                .WaitAsync(context.Stopping)
-                .ConfigureAwait(false) is
-            { } stranger
-        )
+        var otherMember = await SameDatabase
+            .FindMemberOnOtherDatabaseAsync(context.System, membership.Self)
+            .WaitAsync(context.Stopping)
+            .ConfigureAwait(false);
+        if (otherMember is not null)
         {
             throw new ClusterStartException(
                 ExitCodes.StoreMismatch,
-                $"The member {stranger} uses another database than {StoreLocation.Describe(Node.Store)}. Give all nodes the same one with "
+                $"The member {otherMember} uses another database than {StoreLocation.Describe(Node.Store)}. "
+                    + "Give all nodes the same one with "
                     + "WithClusterStore; nodes on several machines need PostgreSQL."
             );
         }
         await base.JoinedAsync(context, membership).ConfigureAwait(false);
     }
 
-    private string? OfFrames()
+    private string? FrameSizeWarning()
     {
         const string Key = "akka.remote.dot-netty.tcp.maximum-frame-size";
         return Node.System?.Settings.Config.GetByteSize(Key, null) is < FrameBytesMin and var bytes

@@ -2,7 +2,9 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>A hosted service that acts only before or after the others.</summary>
+/// <summary>
+/// The base class of hosted services that act only before or after the other hosted services start or stop.
+/// </summary>
 internal abstract class HostLifecycle : IHostedLifecycleService
 {
     public virtual Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;

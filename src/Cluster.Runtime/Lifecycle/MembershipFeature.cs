@@ -3,31 +3,36 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>The first feature of each node: its row in the membership table, and the settings that all nodes share.</summary>
+/// <summary>
+/// The first feature of each node. It manages the node's row in the membership table, and the settings that all nodes
+/// share.
+/// </summary>
 internal abstract class MembershipFeature(NodeState node, KnownStore? known) : NodeFeature
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(50);
 
-    private readonly DatabaseCheck _check = new(node.Store, known);
+    private readonly DatabaseCheck _databaseCheck = new(node.Store, known);
 
     public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
 
     public override IEnumerable<string?> Warnings =>
         [Node.Origin?.Warning, Node.Membership?.Snapshot.Live.Refusal(isAnybodyIn: true)];
 
-    /// <summary>The node has compared its settings with the cluster's.</summary>
+    /// <summary>Whether the node has merged its settings with the cluster's.</summary>
     public bool HasSharedSettings { get; private set; }
 
     protected NodeState Node { get; } = node;
 
-    /// <summary>Returns the node's incarnation. It is started after the stage <see cref="NodeFeature.Joining"/>.</summary>
+    /// <summary>
+    /// Creates the agent of the node's incarnation, which is started after the stage <see cref="NodeFeature.Joining"/>.
+    /// </summary>
     public abstract Task<MembershipAgent> CreateAsync(NodeContext context);
 
-    public override IPreparationStep Schema(NodeContext context) => _check;
+    public override IPreparationStep Schema(NodeContext context) => _databaseCheck;
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {
-        Node.Origin = _check.Origin;
+        Node.Origin = _databaseCheck.Origin;
         return Task.CompletedTask;
     }
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>What the stages of a feature are given.</summary>
+/// <summary>The services and callbacks that are passed to the stages of each <see cref="NodeFeature"/>.</summary>
 /// <param name="node">The node's state.</param>
 /// <param name="system">Its actor system.</param>
 /// <param name="services">The application's services.</param>
@@ -33,13 +33,16 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     /// <summary>Ends this incarnation gracefully, for a reason that a restart may fix.</summary>
     public required Action<string> Restart { get; init; }
 
-    /// <summary>The node joins once these have ended: coordinators wait for a member's regions from the moment that it is one.</summary>
+    /// <summary>
+    /// The node joins once these tasks have completed, because shard coordinators wait for a member's regions from the
+    /// moment that it joins.
+    /// </summary>
     public List<Task> WarmUps { get; } = [];
 
-    /// <summary>Stopped when the node stops serving.</summary>
+    /// <summary>The loops that are stopped when the node stops serving.</summary>
     public BackgroundLoops WhileServing { get; } = new();
 
-    /// <summary>Stopped when the incarnation has ended.</summary>
+    /// <summary>The loops that are stopped when the incarnation has ended.</summary>
     public BackgroundLoops WhileAlive { get; } = new();
 
     public TaskRunner Tasks { get; } = new(node, log);
@@ -55,7 +58,7 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
         node.WaitsFor = reason;
     }
 
-    /// <summary>The same, but it also logs a reason that follows another one.</summary>
+    /// <summary>Like <see cref="Waits"/>, but also logs each different reason that follows the first.</summary>
     public void WaitsForDatabase(string reason)
     {
         if (_databaseReasons.IsNew(reason))

@@ -12,17 +12,17 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Runs the stages of <see cref="NodeFeature"/>, and stops them in reverse.</summary>
+/// <summary>Starts and stops a node by running the stages of all its <see cref="NodeFeature"/> objects.</summary>
 internal sealed class NodeStages
 {
-    private static readonly TimeSpan ProbePassesWithin = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan ProbeEvery = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeState _node;
     private readonly MembershipFeature _membership;
     private readonly IReadOnlyList<NodeFeature> _features;
-    private readonly IReadOnlyList<string> _doubts;
-    private readonly IReadOnlyList<Migration> _ownMigrations;
+    private readonly IReadOnlyList<string> _settingWarnings;
+    private readonly IReadOnlyList<Migration> _applicationMigrations;
     private readonly Lazy<Task> _stoppedServing;
     private readonly Lazy<Task> _stopped;
     private NodeContext? _context;
@@ -32,15 +32,15 @@ internal sealed class NodeStages
         NodeState node,
         MembershipFeature membership,
         IReadOnlyList<NodeFeature> features,
-        IReadOnlyList<string> doubts,
-        IReadOnlyList<Migration> ownMigrations
+        IReadOnlyList<string> settingWarnings,
+        IReadOnlyList<Migration> applicationMigrations
     )
     {
         _node = node;
         _membership = membership;
         _features = features;
-        _doubts = doubts;
-        _ownMigrations = ownMigrations;
+        _settingWarnings = settingWarnings;
+        _applicationMigrations = applicationMigrations;
         _stoppedServing = new(() =>
             Task.WhenAll([
                 .. features.Reverse().Select(f => f.StopServingAsync()),
@@ -52,7 +52,7 @@ internal sealed class NodeStages
 
     public IEnumerable<string> Warnings => _features.SelectMany(feature => feature.Warnings).OfType<string>();
 
-    private bool IsToldToStop => _host?.ApplicationStopping.IsCancellationRequested == true;
+    private bool IsApplicationStopping => _host?.ApplicationStopping.IsCancellationRequested == true;
 
     /// <summary>Runs the first stage, which waits for nothing.</summary>
     /// <exception cref="ClusterStartException">The node must not start.</exception>
@@ -69,7 +69,7 @@ internal sealed class NodeStages
         )
         {
             Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
-            Doubts = _doubts,
+            Doubts = _settingWarnings,
             Warnings = () => Warnings,
             Restart = Restart,
         };
@@ -83,13 +83,18 @@ internal sealed class NodeStages
         }
         finally
         {
-            foreach (var doubt in _doubts)
-                _context.Log.Doubtful(doubt);
+            foreach (var warning in _settingWarnings)
+                _context.Log.Doubtful(warning);
         }
     }
 
-    /// <summary>Returns when the node is ready, or when its incarnation has ended and the host was told to stop.</summary>
-    /// <remarks>A rejected start is logged and not thrown: Akka.Hosting would add its own words to the one line that says why.</remarks>
+    /// <summary>
+    /// Returns when the node is ready, or when its incarnation has ended and the host was told to stop.
+    /// </summary>
+    /// <remarks>
+    /// A rejected start is logged and not thrown, because Akka.Hosting would add its own text to the one line that
+    /// gives the reason.
+    /// </remarks>
     /// <exception cref="ClusterStartException">The start is rejected in a <see cref="TestHost"/>.</exception>
     public async Task StartAsync(ActorSystem system)
     {
@@ -99,19 +104,20 @@ internal sealed class NodeStages
                 Configure(system);
             await RunAsync(_context!).ConfigureAwait(false);
         }
-        catch (ClusterStartException refused)
+        catch (ClusterStartException rejection)
         {
-            _context!.Log.Refused(refused.Message);
-            EndWith(new NodeEnd(refused.ExitCode, refused.Message, Restarts: false));
+            _context!.Log.Refused(rejection.Message);
+            EndWith(new NodeEnd(rejection.ExitCode, rejection.Message, Restarts: false));
         }
-        catch (OperationCanceledException) when (IsToldToStop)
+        catch (OperationCanceledException) when (IsApplicationStopping)
         {
             // The application stopped while the node waited for the database, or for other nodes.
         }
         catch (Exception cause) when (!_node.OwnsCluster)
         {
-            // Nobody awaits this start. A member without its regions would hold up the coordinators of all others.
-            if (IsToldToStop || _node.IsStopping)
+            // No caller awaits this start. A member without its regions would block the shard coordinators of all
+            // others.
+            if (IsApplicationStopping || _node.IsStopping)
                 return;
             _context!.Log.Failed(cause);
             EndWith(new NodeEnd(ExitCodes.Invariant, cause.Message, Restarts: false));
@@ -123,7 +129,7 @@ internal sealed class NodeStages
         _host?.StopApplication();
     }
 
-    /// <summary>Sends clients and controllers to other nodes. From then on this node takes none.</summary>
+    /// <summary>Hands clients and controllers over to other nodes. From then on, this node accepts none.</summary>
     public Task StopServingAsync()
     {
         _node.IsStopping = true;
@@ -131,7 +137,9 @@ internal sealed class NodeStages
         return _stoppedServing.Value;
     }
 
-    /// <summary>Waits until nothing of this incarnation runs any more, so that the next can take its place.</summary>
+    /// <summary>
+    /// Stops the node, and waits until nothing of this incarnation is running, so that the next one can replace it.
+    /// </summary>
     public async Task StopAsync()
     {
         if (_node.System is { WhenTerminated.IsCompleted: false } system)
@@ -147,29 +155,30 @@ internal sealed class NodeStages
             Cluster.Get(context.System).SelfAddress.ToString()
         );
         StopWithTheActorSystem(context.System);
-        await EachAsync(feature => feature.BeforeDatabaseAsync(context)).ConfigureAwait(false);
+        await RunStageAsync(feature => feature.BeforeDatabaseAsync(context)).ConfigureAwait(false);
 
         await StorePreparation
             .RunAsync(
                 _node.Store,
-                [.. _features.SelectMany(feature => feature.Migrations), .. _ownMigrations],
+                [.. _features.SelectMany(feature => feature.Migrations), .. _applicationMigrations],
                 context.WaitsForDatabase,
                 [.. _features.Select(feature => feature.Schema(context)).OfType<IPreparationStep>()],
                 context.Stopping
             )
             .ConfigureAwait(false);
 
-        await EachAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
+        await RunStageAsync(feature => feature.BeforeJoiningAsync(context)).ConfigureAwait(false);
         _node.WaitsFor = null;
         if (await JoinAsync(context).ConfigureAwait(false) is not { } membership)
             return;
 
-        await EachAsync(feature => feature.JoinedAsync(context, membership)).ConfigureAwait(false);
+        await RunStageAsync(feature => feature.JoinedAsync(context, membership)).ConfigureAwait(false);
         await Task.WhenAll(context.WarmUps).ConfigureAwait(false);
-        await EachAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
-        await EachAsync(feature => feature.RegionsStartedAsync(context, membership)).ConfigureAwait(false);
+        await RunStageAsync(feature => feature.StartRegionsAsync(context)).ConfigureAwait(false);
+        await RunStageAsync(feature => feature.RegionsStartedAsync(context, membership)).ConfigureAwait(false);
 
-        // In the application's own cluster the probe may wait for other members for long, and controllers and jobs need no rooms.
+        // In a cluster that the application runs, the probe may wait a long time for other members. Controllers and
+        // jobs need no rooms, so they start before it.
         if (!_node.OwnsCluster)
             ServeOnceStarted(context, membership);
         if (!await ProbeAsync(context, membership).ConfigureAwait(false))
@@ -197,45 +206,51 @@ internal sealed class NodeStages
         return null;
     }
 
-    /// <summary>Clients are let in once every region has answered: the first call is the slowest, and a region may have no coordinator.</summary>
-    /// <returns>False if only a restart of this node can help.</returns>
+    /// <summary>
+    /// Runs the readiness probes. Clients are admitted only after every region has replied, because the first call is
+    /// the slowest, and a region may have no coordinator.
+    /// </summary>
+    /// <returns>False if the probe has timed out, so that this node must restart.</returns>
     private async Task<bool> ProbeAsync(NodeContext context, MembershipAgent membership)
     {
-        var since = Stopwatch.GetTimestamp();
+        var failingSince = Stopwatch.GetTimestamp();
         foreach (var feature in _features)
         {
             while (
                 !membership.Ended.IsCompleted
                 && !_node.IsStopping
-                && !IsToldToStop
+                && !IsApplicationStopping
                 && await feature.ProbeAsync().ConfigureAwait(false) is { } failure
             )
             {
                 if (failure.IsOfTheDatabase || membership.StoreFault is not null)
-                    since = Stopwatch.GetTimestamp();
+                    failingSince = Stopwatch.GetTimestamp();
                 if (!_node.OwnsCluster)
-                    context.Waits(failure.Reason); // The application's node is not ours to restart.
+                    context.Waits(failure.Reason); // Only the application may restart its own node.
                 else if (failure.IsOfTheDatabase)
                     context.WaitsForDatabase(failure.Reason);
                 _node.WaitsFor = failure.Reason;
-                if (_node.OwnsCluster && Stopwatch.GetElapsedTime(since) > ProbePassesWithin)
+                if (_node.OwnsCluster && Stopwatch.GetElapsedTime(failingSince) > ProbeTimeout)
                 {
                     var end = new NodeEnd(
                         ExitCodes.Invariant,
-                        $"{failure.Reason}, for {ProbePassesWithin.TotalSeconds} s",
+                        $"{failure.Reason}, for {ProbeTimeout.TotalSeconds} s",
                         Restarts: true
                     );
                     context.Log.Ends(end.Reason);
                     EndWith(end);
                     return false;
                 }
-                await Task.Delay(ProbeEvery).ConfigureAwait(false);
+                await Task.Delay(ProbeInterval).ConfigureAwait(false);
             }
         }
         return true;
     }
 
-    /// <summary>An application whose start fails, as at a port that is in use, must not have taken controllers and jobs.</summary>
+    /// <summary>
+    /// Runs the stage <see cref="NodeFeature.Serve"/> once the application has started. An application whose start
+    /// fails, for example because its port is in use, must not have taken controllers and jobs.
+    /// </summary>
     private void ServeOnceStarted(NodeContext context, MembershipAgent membership) =>
         (_host?.ApplicationStarted ?? new CancellationToken(canceled: true)).Register(() =>
         {
@@ -245,11 +260,11 @@ internal sealed class NodeStages
                 feature.Serve(context, membership);
         });
 
-    private void Restart(string why)
+    private void Restart(string reason)
     {
-        _context!.Log.Ends(why);
-        EndWith(new NodeEnd(ExitCodes.Down, why, Restarts: true), isOurDecision: true);
-        _ = Task.Run(() => _host?.StopApplication()); // The stop waits for the caller.
+        _context!.Log.Ends(reason);
+        EndWith(new NodeEnd(ExitCodes.Down, reason, Restarts: true), isRequestedRestart: true);
+        _ = Task.Run(() => _host?.StopApplication()); // On another thread, because the stop waits for the caller.
     }
 
     private void StopWithTheActorSystem(ActorSystem system)
@@ -264,7 +279,7 @@ internal sealed class NodeStages
             return Akka.Done.Instance;
         });
 
-        // The last phase: until here the others see that this process runs.
+        // The incarnation ends in the last phase, so that until then the other nodes see that this process is running.
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "actorcluster-stop", async () =>
         {
             foreach (var feature in _features.Reverse())
@@ -285,22 +300,27 @@ internal sealed class NodeStages
             await feature.StoppedAsync().ConfigureAwait(false);
     }
 
-    private void EndWith(NodeEnd end, bool isOurDecision = false)
+    /// <summary>Records how the incarnation ended, and arranges the exit code of the process.</summary>
+    private void EndWith(NodeEnd end, bool isRequestedRestart = false)
     {
-        if (IsToldToStop)
-            return; // However it ends, nobody wants another incarnation.
+        if (IsApplicationStopping)
+            return; // The application is stopping anyway, so no new incarnation should start.
         _node.End = end;
-        if (!_node.OwnsCluster && !isOurDecision && end.ExitCode == ExitCodes.Down)
-            return; // That exit code is the application's.
-        _host?.ApplicationStopping.Register(() => Environment.ExitCode = end.ExitCode); // Akka.Hosting has set its own by then.
+        if (!_node.OwnsCluster && !isRequestedRestart && end.ExitCode == ExitCodes.Down)
+            return; // The application decides on the exit code of a node that its own cluster has downed.
+        // The exit code is set while the application stops, to overwrite the one that Akka.Hosting has set by then.
+        _host?.ApplicationStopping.Register(() => Environment.ExitCode = end.ExitCode);
     }
 
-    /// <summary>A downed node stops at once, never gracefully: its rooms run elsewhere already.</summary>
+    /// <summary>
+    /// Stops the node when its incarnation ends. A downed node stops at once, never gracefully, because its rooms
+    /// already run elsewhere.
+    /// </summary>
     private async Task EndWithTheIncarnationAsync(ActorSystem system, MembershipAgent membership)
     {
         var end = await membership.Ended.ConfigureAwait(false);
         if (end.ExitCode == ExitCodes.Left || !membership.Joined.IsCompleted)
-            return; // A failed start is stopped by its starter.
+            return; // StartAsync handles a failed start.
         EndWith(end);
         if (!_node.OwnsCluster)
         {
@@ -320,7 +340,7 @@ internal sealed class NodeStages
             .ConfigureAwait(false);
     }
 
-    private async Task EachAsync(Func<NodeFeature, Task> stage)
+    private async Task RunStageAsync(Func<NodeFeature, Task> stage)
     {
         foreach (var feature in _features)
             await stage(feature).ConfigureAwait(false);

@@ -10,7 +10,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Membership with <c>WithClusterNode</c>: discovery through the database, encrypted links and downing.</summary>
+/// <summary>
+/// Membership in a cluster that ActorCluster runs (<c>WithClusterNode</c>), with discovery through the database,
+/// encrypted links and downing.
+/// </summary>
 internal sealed class OwnClusterFeature : MembershipFeature
 {
     public const string SeedNodes = "akka.cluster.seed-nodes";
@@ -32,16 +35,20 @@ internal sealed class OwnClusterFeature : MembershipFeature
 
     public LinkWays Ways { get; }
 
-    /// <summary>How the node judges a network partition, once the actor system runs.</summary>
+    /// <summary>
+    /// The rules by which the node resolves a network partition. They are the defaults until the node begins to join.
+    /// </summary>
     public DowningRules Rules { get; private set; } = DowningRules.Default;
 
-    /// <summary>Null before the node looks for the others.</summary>
+    /// <summary>Probes the configured witnesses; null before the node begins to join.</summary>
     public Witnesses? Witnesses { get; private set; }
 
-    /// <summary>Null before the node looks for the others, and where it uses no relayed connections.</summary>
+    /// <summary>
+    /// Relays broken links; null before the node begins to join, and if <see cref="DowningOptions.Strict"/> is set.
+    /// </summary>
     public Detours? Detours { get; private set; }
 
-    public override IEnumerable<string?> Warnings => [.. OfSettings(), .. Detours?.Warnings ?? [], .. base.Warnings];
+    public override IEnumerable<string?> Warnings => [.. CheckSettings(), .. Detours?.Warnings ?? [], .. base.Warnings];
 
     private DowningOptions Downing => Node.Options.Downing;
 
@@ -50,12 +57,14 @@ internal sealed class OwnClusterFeature : MembershipFeature
         var config = context.System.Settings.Config;
         if (config.GetStringList(SeedNodes).Count > 0)
             throw new ClusterStartException(
-                $"{SeedNodes} is set, which can form a second cluster. Remove it: nodes find each other through the database."
+                $"{SeedNodes} is set, which can form a second cluster. "
+                    + "Remove it: nodes find each other through the database."
             );
         if (Ways.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
         {
             throw new ClusterStartException(
-                "akka.remote names a transport of its own, which would not ask for Cluster:Secret. Remove transport-class and enabled-transports."
+                "akka.remote names a transport of its own, which would not ask for Cluster:Secret. "
+                    + "Remove transport-class and enabled-transports."
             );
         }
     }
@@ -76,10 +85,10 @@ internal sealed class OwnClusterFeature : MembershipFeature
 
         var table = MembershipTable.At(Node.Store, Node.Times);
         var self = Node.NewRow(cluster);
-        var original = Node.Origin!.HasMoved
+        var originalClusterWait = Node.Origin!.HasMoved
             ? new OriginalClusterWait(address => Ways.Transport!.Dialler.ReachesAsync(Address.Parse(address)))
             : null;
-        var joining = new OwnClusterJoiner(
+        var joiner = new OwnClusterJoiner(
             system,
             cluster,
             table,
@@ -88,10 +97,10 @@ internal sealed class OwnClusterFeature : MembershipFeature
             _secret.Fingerprints,
             Node.Options,
             Task.WhenAll(context.WarmUps),
-            original
+            originalClusterWait
         );
         return Task.FromResult(
-            new MembershipAgent(system, table, self, joining, Rules, Node.Times, context.Log)
+            new MembershipAgent(system, table, self, joiner, Rules, Node.Times, context.Log)
             {
                 AdmitsOnlyRegistered = true,
             }
@@ -108,7 +117,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         context.System.ActorOf(Props.Create<RemovalEcho>(), "removal-echo");
         DatabaseCopyCheck.Serve(context.System, () =>
         {
-            membership.Wake(); // The asker waits for this node's next heartbeat.
+            membership.Wake(); // The joining node waits for this node's next database heartbeat.
             return membership.Table.ReadAsync();
         });
         if (Downing.Strict)
@@ -117,7 +126,7 @@ internal sealed class OwnClusterFeature : MembershipFeature
         context.WhileAlive.Start(Detours.RunAsync, context.Log);
     }
 
-    private IEnumerable<string> OfSettings()
+    private IEnumerable<string> CheckSettings()
     {
         if (Node is not { Membership: { } membership, System: { } system })
             return [];

@@ -9,27 +9,37 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Adds actors that run exactly once in the cluster.</summary>
+/// <summary>Adds singleton actors, which run on one node of the cluster at a time.</summary>
 public static class SingletonActorExtensions
 {
     private const int BufferSizeMax = 100_000;
-    private static readonly TimeSpan PassedOnWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// Runs an actor on one node at a time, as a controller: the database grants each term, and no term begins before the last has ended.
-    /// Every node that makes this call has a proxy in its <see cref="ActorRegistry"/>, which buffers messages during a hand-over.
+    /// Runs an actor on one node at a time, as a controller. The database grants each term (one run on one node), and
+    /// no term begins before the last has ended. Every node that makes this call has a proxy in its
+    /// <see cref="ActorRegistry"/>, which buffers messages during a hand-over.
     /// </summary>
     /// <typeparam name="TKey">The proxy's key in the registry.</typeparam>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.</param>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.
+    /// </param>
     /// <param name="name">1 to 64 letters, digits, '-', '_' or '.'. Operators see it among the controllers.</param>
-    /// <param name="props">Gives the actor for each term. Pass <see cref="ControllerTerm.Token"/> on as a fencing token.</param>
+    /// <param name="props">
+    /// Returns the actor's props for each term. Pass <see cref="ControllerTerm.Token"/> on as a fencing token.
+    /// </param>
     /// <param name="options">Null for the defaults.</param>
     /// <remarks>
-    /// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped, and if it has not stopped
-    /// 1 s later the process is terminated. So it must not block, in a handler or in <c>PostStop</c>.
+    /// Delivery is at most once, as between any actors. If the database is unreachable for 3 s the actor is stopped,
+    /// and if it has not stopped 1 s later the process is terminated. So it must not block, in a handler or in
+    /// <c>PostStop</c>.
     /// </remarks>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// The name or the options are invalid, or there is no database to use.
+    /// </exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
         this AkkaConfigurationBuilder akka,
         string name,
@@ -40,11 +50,12 @@ public static class SingletonActorExtensions
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(name);
         ArgumentNullException.ThrowIfNull(props);
-        var chosen = options ?? new SingletonActorOptions();
-        ArgumentNullException.ThrowIfNull(chosen.TerminationMessage, nameof(options));
-        if (chosen.BufferSize is < 0 or > BufferSizeMax)
+        var effectiveOptions = options ?? new SingletonActorOptions();
+        ArgumentNullException.ThrowIfNull(effectiveOptions.TerminationMessage, nameof(options));
+        if (effectiveOptions.BufferSize is < 0 or > BufferSizeMax)
             throw new ClusterStartException(
-                $"WithSingletonActor: BufferSize of '{name}' is {chosen.BufferSize}; give 0 to {BufferSizeMax}."
+                $"WithSingletonActor: BufferSize of '{name}' is {effectiveOptions.BufferSize}; "
+                    + $"give 0 to {BufferSizeMax}."
             );
 
         var node = ClusterNode.Of(akka);
@@ -53,8 +64,8 @@ public static class SingletonActorExtensions
             name,
             controller =>
             {
-                controller.Hosts = chosen.Hosts;
-                controller.Mode = chosen.Mode;
+                controller.Hosts = effectiveOptions.Hosts;
+                controller.Mode = effectiveOptions.Mode;
             },
             _ => new SingletonActorController(proxy.Task, term =>
                 props(term, DependencyResolver.For(node.State.System!).Resolver)
@@ -66,7 +77,7 @@ public static class SingletonActorExtensions
             {
                 Func<SingletonProxy.Holder?> holder = () => HolderOf(node, name);
                 var actor = system.ActorOf(
-                    Props.Create(() => new SingletonProxy(chosen, holder)),
+                    Props.Create(() => new SingletonProxy(effectiveOptions, holder)),
                     $"actorcluster-singleton-{name}"
                 );
                 registry.Register<TKey>(actor);
@@ -74,15 +85,22 @@ public static class SingletonActorExtensions
                 CoordinatedShutdown
                     .Get(system)
                     .AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, actor.Path.Name, () =>
-                        PassOnAsync(actor, node.State)
+                        WaitUntilFlushedAsync(actor, node.State)
                     );
             }
         );
     }
 
-    /// <summary>The same for an actor that needs neither its term nor the application's services.</summary>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
-    /// <exception cref="ClusterStartException">The name or the options are invalid, or there is no database to use.</exception>
+    /// <summary>
+    /// Adds a singleton actor that needs neither its term nor the application's services. The other overload describes
+    /// the behaviour.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// The name or the options are invalid, or there is no database to use.
+    /// </exception>
     public static AkkaConfigurationBuilder WithSingletonActor<TKey>(
         this AkkaConfigurationBuilder akka,
         string name,
@@ -101,15 +119,16 @@ public static class SingletonActorExtensions
             ? new SingletonProxy.Holder(row.Token, host.Address)
             : null;
 
-    /// <summary>A node that leaves gracefully gives the next host the time to start, and to take what is buffered here.</summary>
-    private static async Task<Akka.Done> PassOnAsync(IActorRef proxy, NodeState node)
+    /// <summary>
+    /// Delays a graceful shutdown, up to a timeout, until the next host has started and the proxy has forwarded its
+    /// buffered messages.
+    /// </summary>
+    private static async Task<Akka.Done> WaitUntilFlushedAsync(IActorRef proxy, NodeState node)
     {
         var since = Stopwatch.GetTimestamp();
-        while (
-            node.End is null && node.Snapshot.Members.Count() > 1 && Stopwatch.GetElapsedTime(since) < PassedOnWithin
-        )
+        while (node.End is null && node.Snapshot.Members.Count() > 1 && Stopwatch.GetElapsedTime(since) < FlushTimeout)
         {
-            if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), PassedOnWithin).ConfigureAwait(false))
+            if (await proxy.Ask<bool>(new SingletonProxy.IsEmpty(), FlushTimeout).ConfigureAwait(false))
                 break;
             await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);
         }

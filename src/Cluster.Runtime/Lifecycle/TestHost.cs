@@ -3,23 +3,28 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Recognizes a host that a test runs. A test sees exceptions, but neither the exit code nor the error stream.</summary>
-/// <remarks>An instance among the services marks such a host.</remarks>
+/// <summary>
+/// Recognizes a host that is run by a test. A test sees exceptions, but neither the exit code nor the error stream.
+/// </summary>
+/// <remarks>Registering an instance of this class as a service also marks a host as a test host.</remarks>
 internal sealed class TestHost
 {
-    /// <summary>By name, because this package does not depend on ASP.NET Core.</summary>
-    private const string WebServer =
+    /// <summary>The type is loaded by name, because this package does not depend on ASP.NET Core.</summary>
+    private const string WebServerTypeName =
         "Microsoft.AspNetCore.Hosting.Server.IServer, Microsoft.AspNetCore.Hosting.Server.Abstractions";
 
     /// <summary>Whether the host is marked, or uses ASP.NET Core's test server.</summary>
     public static bool Runs(IServiceProvider services) =>
         services.GetService<TestHost>() is not null
         || (
-            Type.GetType(WebServer) is { } server
+            Type.GetType(WebServerTypeName) is { } server
             && services.GetService(server)?.GetType().Namespace == "Microsoft.AspNetCore.TestHost"
         );
 
-    /// <summary>Whether <c>WebApplicationFactory</c>, or a tool such as <c>dotnet ef</c>, has called the entry point on this thread.</summary>
+    /// <summary>
+    /// Whether <c>WebApplicationFactory</c>, or a tool such as <c>dotnet ef</c>, has called the entry point on this
+    /// thread.
+    /// </summary>
     public static bool CallsTheEntryPoint() =>
         new StackTrace()
             .GetFrames()

@@ -3,34 +3,38 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Lifecycle;
 
-/// <summary>Starts the web server before the actor system, so that health checks are answered while the node waits for its database or for others.</summary>
+/// <summary>
+/// Starts the web server before the actor system, so that health checks are answered while the node waits for its
+/// database or for others.
+/// </summary>
 /// <remarks>
-/// ASP.NET Core registers its server last, when the host is built, and offers no way to move it. Starting all services concurrently would break those
-/// that rely on their order. So the host's own list, which the container caches, is reordered for the start, and put back for the stop.
+/// ASP.NET Core registers its server last, when the host is built, and offers no way to move it. Starting all services
+/// concurrently would break those that rely on their order. So the host's own list, which the container caches, is
+/// reordered for the start, and put back for the stop.
 /// </remarks>
 internal sealed class WebServerFirst(IServiceProvider services) : HostLifecycle
 {
-    private Action? _putBack;
+    private Action? _restoreOrder;
 
     public override Task StartingAsync(CancellationToken cancellationToken)
     {
         if (services.GetServices<IHostedService>() is not IHostedService[] order)
             return Task.CompletedTask;
-        var akka = Array.FindIndex(order, service => service.GetType().Name == "AkkaHostedService");
-        var web = Array.FindIndex(order, service => service.GetType().Name == "GenericWebHostService");
-        if (akka < 0 || web < akka)
+        var akkaIndex = Array.FindIndex(order, service => service.GetType().Name == "AkkaHostedService");
+        var webIndex = Array.FindIndex(order, service => service.GetType().Name == "GenericWebHostService");
+        if (akkaIndex < 0 || webIndex < akkaIndex)
             return Task.CompletedTask;
 
-        IHostedService[] before = [.. order];
-        IHostedService[] moved = [order[web], .. order[akka..web]];
-        moved.CopyTo(order, akka);
-        _putBack = () => before.CopyTo(order, 0);
+        IHostedService[] originalOrder = [.. order];
+        IHostedService[] moved = [order[webIndex], .. order[akkaIndex..webIndex]];
+        moved.CopyTo(order, akkaIndex);
+        _restoreOrder = () => originalOrder.CopyTo(order, 0);
         return Task.CompletedTask;
     }
 
     public override Task StartedAsync(CancellationToken cancellationToken)
     {
-        _putBack?.Invoke();
+        _restoreOrder?.Invoke();
         return Task.CompletedTask;
     }
 }

@@ -5,17 +5,21 @@ using System.Security.Authentication;
 
 namespace ActorCluster.Links;
 
-/// <summary>Frames to and from a node that has shown the secret.</summary>
-/// <remarks>One may read while one writes; anybody may dispose, which ends both.</remarks>
+/// <summary>
+/// A TLS connection that carries frames to and from a node that has proved that it knows the cluster secret.
+/// </summary>
+/// <remarks>
+/// One read and one write may run concurrently. Any thread may dispose the connection, which ends both.
+/// </remarks>
 internal sealed class Connection(SslStream stream, long frameBytesMax) : IDisposable
 {
-    /// <summary>The most that TLS puts into one record.</summary>
+    /// <summary>The maximum payload of one TLS record.</summary>
     private const int RecordBytes = 16 * 1024;
 
     private readonly PipeReader _reader = PipeReader.Create(stream, new(bufferSize: RecordBytes));
     private readonly PipeWriter _writer = PipeWriter.Create(stream, new(minimumBufferSize: RecordBytes));
 
-    /// <summary>Whether this is how a connection ends, or fails to begin.</summary>
+    /// <summary>Whether the exception means that a connection has ended, or could not be established.</summary>
     public static bool IsBreak(Exception cause) =>
         cause
             is IOException
@@ -25,22 +29,23 @@ internal sealed class Connection(SslStream stream, long frameBytesMax) : IDispos
                 or InvalidOperationException
                 or InvalidDataException;
 
-    /// <summary>Hands over frames until <paramref name="wantsMore"/> says no.</summary>
-    /// <exception cref="IOException">It has ended.</exception>
-    public async Task ReadAsync(Func<byte[], bool> wantsMore, CancellationToken cancel = default)
+    /// <summary>Passes each frame that is not empty to <paramref name="onFrame"/>, until that returns false.</summary>
+    /// <exception cref="IOException">The connection has ended.</exception>
+    public async Task ReadAsync(Func<byte[], bool> onFrame, CancellationToken cancel = default)
     {
-        for (var goesOn = true; goesOn; )
+        for (var keepReading = true; keepReading; )
         {
             var read = await _reader.ReadAsync(cancel).ConfigureAwait(false);
             var rest = read.Buffer;
-            while (goesOn && Frames.Take(ref rest, frameBytesMax) is { } frame)
-                goesOn = frame.Length == 0 || wantsMore(frame);
-            _reader.AdvanceTo(rest.Start, goesOn ? rest.End : rest.Start);
-            if (goesOn && read.IsCompleted)
-                throw new IOException("The other end has hung up.");
+            while (keepReading && Frames.Take(ref rest, frameBytesMax) is { } frame)
+                keepReading = frame.Length == 0 || onFrame(frame);
+            _reader.AdvanceTo(rest.Start, keepReading ? rest.End : rest.Start);
+            if (keepReading && read.IsCompleted)
+                throw new IOException("The other end has closed the connection.");
         }
     }
 
+    /// <summary>Reads the next frame.</summary>
     /// <inheritdoc cref="ReadAsync" path="/exception" />
     public async Task<byte[]> ReadOneAsync(CancellationToken cancel)
     {
@@ -55,12 +60,14 @@ internal sealed class Connection(SslStream stream, long frameBytesMax) : IDispos
         }
     }
 
-    /// <summary>It leaves with the next <see cref="FlushAsync"/>.</summary>
+    /// <summary>Buffers a frame. It is sent with the next <see cref="FlushAsync"/>.</summary>
     public void Write(ReadOnlySpan<byte> frame) => Frames.Write(_writer, frame);
 
     public ValueTask<FlushResult> FlushAsync(CancellationToken cancel = default) => _writer.FlushAsync(cancel);
 
-    /// <summary>Passes on what arrives, no faster than the other takes it, until either ends.</summary>
+    /// <summary>
+    /// Copies all incoming bytes to another connection, with backpressure, until either connection ends.
+    /// </summary>
     public async Task PassToAsync(Connection other, CancellationToken cancel) =>
         await _reader.CopyToAsync(other._writer, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 

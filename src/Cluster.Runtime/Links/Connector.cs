@@ -7,17 +7,22 @@ using Akka.Actor;
 
 namespace ActorCluster.Links;
 
-/// <summary>Makes connections: TLS in which both ends must show the key that comes of the secret. Thread-safe.</summary>
-internal sealed class Connector(ClusterSecret secret, long frameBytesMax, AddressFamily preferred)
+/// <summary>
+/// Establishes connections between nodes with mutual TLS. Both ends must present the key that is derived from the
+/// cluster secret. Thread-safe.
+/// </summary>
+internal sealed class Connector(ClusterSecret secret, long frameBytesMax, AddressFamily preferredFamily)
 {
-    private static readonly TimeSpan ConnectsWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
-    private readonly Lazy<SslStreamCertificateContext> _own = new(() =>
+    private readonly Lazy<SslStreamCertificateContext> _ownCertificate = new(() =>
         SslStreamCertificateContext.Create(secret.Certificate, null, offline: true)
     );
 
-    /// <summary>Only the key counts: nothing that a stranger's certificate names is fetched.</summary>
-    private static X509ChainPolicy NoChain =>
+    /// <summary>
+    /// Only the peer's key is checked, so nothing that an untrusted certificate refers to is downloaded.
+    /// </summary>
+    private static X509ChainPolicy OfflineChainPolicy =>
         new()
         {
             TrustMode = X509ChainTrustMode.CustomRootTrust,
@@ -25,23 +30,26 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
             DisableCertificateDownloads = true,
         };
 
-    /// <summary>For one try to connect, at either end.</summary>
+    /// <summary>Returns the timeout for one connection attempt, whether outbound or inbound.</summary>
     public static CancellationTokenSource Limit(CancellationToken stop)
     {
         var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(ConnectsWithin);
+        limit.CancelAfter(ConnectTimeout);
         return limit;
     }
 
-    /// <summary>The same for who listens and who dials.</summary>
+    /// <summary>
+    /// Resolves a host name. The listening and the connecting side both use this method, so that they choose the same
+    /// address.
+    /// </summary>
     public async Task<IPAddress> ResolveAsync(string host, CancellationToken cancel) =>
         IPAddress.TryParse(host, out var literal)
             ? literal
             : (await Dns.GetHostAddressesAsync(host, cancel).WaitAsync(cancel).ConfigureAwait(false))
-                .OrderBy(a => a.AddressFamily == preferred)
+                .OrderBy(a => a.AddressFamily == preferredFamily)
                 .Last();
 
-    /// <summary>Without TLS: the other machine's kernel answers, however busy its node is.</summary>
+    /// <summary>Opens a plain TCP connection. The peer's kernel accepts it, however busy its node is.</summary>
     public async Task<Socket> KnockAsync(Address at, CancellationToken cancel)
     {
         var address = await ResolveAsync(at.Host, cancel).ConfigureAwait(false);
@@ -58,44 +66,52 @@ internal sealed class Connector(ClusterSecret secret, long frameBytesMax, Addres
         }
     }
 
-    public async Task<Connection> DialAsync(Address to, CancellationToken cancel) =>
-        await SecureAsync(await KnockAsync(to, cancel).ConfigureAwait(false), tls => tls.AuthenticateAsClientAsync(
-                    new()
-                    {
-                        TargetHost = "actorcluster",
-                        ClientCertificateContext = _own.Value,
-                        CertificateChainPolicy = NoChain,
-                        AllowTlsResume = false,
-                    },
-                    cancel
-                ))
-            .ConfigureAwait(false);
+    /// <summary>Connects to a node and authenticates as the TLS client.</summary>
+    public async Task<Connection> DialAsync(Address to, CancellationToken cancel)
+    {
+        var socket = await KnockAsync(to, cancel).ConfigureAwait(false);
+        return await SecureAsync(socket, AuthenticateAsync).ConfigureAwait(false);
 
+        Task AuthenticateAsync(SslStream tls) =>
+            tls.AuthenticateAsClientAsync(
+                new()
+                {
+                    TargetHost = "actorcluster",
+                    ClientCertificateContext = _ownCertificate.Value,
+                    CertificateChainPolicy = OfflineChainPolicy,
+                    AllowTlsResume = false,
+                },
+                cancel
+            );
+    }
+
+    /// <summary>Authenticates an accepted socket as the TLS server.</summary>
     public Task<Connection> AcceptAsync(Socket socket, CancellationToken cancel) =>
         SecureAsync(socket, tls => tls.AuthenticateAsServerAsync(
                 new()
                 {
-                    ServerCertificateContext = _own.Value,
+                    ServerCertificateContext = _ownCertificate.Value,
                     ClientCertificateRequired = true,
-                    CertificateChainPolicy = NoChain,
+                    CertificateChainPolicy = OfflineChainPolicy,
                     AllowTlsResume = false,
                 },
                 cancel
             ));
 
-    private async Task<Connection> SecureAsync(Socket socket, Func<SslStream, Task> shakeHands)
+    private async Task<Connection> SecureAsync(Socket socket, Func<SslStream, Task> handshake)
     {
         SslStream? tls = null;
         try
         {
             socket.NoDelay = true;
-            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true); // Nothing else ends a detour whose ends have both vanished.
+            // Only TCP keep-alive ends a relayed connection on the intermediate node after both ends have vanished.
+            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
             tls = new SslStream(
                 new NetworkStream(socket, ownsSocket: true),
                 leaveInnerStreamOpen: false,
-                (_, shown, _, _) => secret.IsOurs(shown as X509Certificate2)
+                (_, certificate, _, _) => secret.IsOurs(certificate as X509Certificate2)
             );
-            await shakeHands(tls).ConfigureAwait(false);
+            await handshake(tls).ConfigureAwait(false);
             return new Connection(tls, frameBytesMax);
         }
         catch

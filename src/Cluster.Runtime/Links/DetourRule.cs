@@ -2,30 +2,36 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Links;
 
-/// <summary>Whom a node asks to pass on its connections.</summary>
+/// <summary>
+/// Selects the members that a node asks to relay its connections to peers that it cannot reach directly.
+/// </summary>
 internal static class DetourRule
 {
-    /// <summary>Who has lost more links has a fault of its own, or is on one side of a split: that is for the resolver.</summary>
+    /// <summary>
+    /// A node with more broken links than this has a problem of its own, or is on one side of a network partition. That
+    /// is left to the split-brain resolver.
+    /// </summary>
     public const int BrokenMax = 3;
 
-    private const int AskedAtOnce = 3;
+    private const int CandidatesPerRound = 3;
 
-    /// <param name="snapshot">The rows.</param>
-    /// <param name="self">Who asks.</param>
-    /// <param name="broken">The incarnations that it does not reach directly.</param>
-    /// <param name="turn">Each asks the next few.</param>
+    /// <summary>Returns the members to try as intermediate nodes in this round.</summary>
+    /// <param name="snapshot">The membership snapshot.</param>
+    /// <param name="self">The id of this node's incarnation.</param>
+    /// <param name="broken">The ids of the incarnations that this node cannot reach directly.</param>
+    /// <param name="round">The number of the round. Each round tries the next few members.</param>
     public static IEnumerable<Incarnation> Helpers(
         MembershipSnapshot snapshot,
         long self,
         IReadOnlyCollection<long> broken,
-        long turn
+        long round
     )
     {
         if (broken.Count > BrokenMax)
             return [];
-        var all = snapshot.Members.Where(row => row.Id != self && !broken.Contains(row.Id)).ToList();
+        var candidates = snapshot.Members.Where(row => row.Id != self && !broken.Contains(row.Id)).ToList();
         return Enumerable
-            .Range(0, Math.Min(AskedAtOnce, all.Count))
-            .Select(i => all[(int)((turn * AskedAtOnce + i) % all.Count)]);
+            .Range(0, Math.Min(CandidatesPerRound, candidates.Count))
+            .Select(i => candidates[(int)((round * CandidatesPerRound + i) % candidates.Count)]);
     }
 }

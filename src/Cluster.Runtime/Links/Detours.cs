@@ -9,159 +9,180 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Links;
 
-/// <summary>Leads the link to a member through a third one while it cannot be reached directly. Where that fails, nothing changes for the resolver.</summary>
+/// <summary>
+/// Relays the link to a member through an intermediate node while the member cannot be reached directly. If no relayed
+/// link can be established, the split-brain resolver decides as usual.
+/// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed partial class Detours(
     MembershipAgent membership,
-    LinkWays ways,
+    LinkWays routes,
     LinkTransport transport,
     TimeSpan heartbeat,
-    Action<ClusterEvent> tell,
+    Action<ClusterEvent> reportEvent,
     ILogger log
 )
 {
-    /// <summary>The way back costs a pause too, so a link must be good for so many looks on end.</summary>
-    private const int MendedAfter = 10;
+    /// <summary>
+    /// Switching back to the direct link also interrupts traffic, so that link must first pass this many checks in a
+    /// row.
+    /// </summary>
+    private const int ChecksUntilRepaired = 10;
 
-    private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan FoundWithin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DirectProbeTimeout = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan RelayProbeTimeout = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<long, Detour> _detours = [];
+    private readonly ConcurrentDictionary<long, RelayedLink> _relayedLinks = [];
 
     public ImmutableArray<BrokenLinkLine> Status =>
         [
-            .. _detours
-                .Values.OrderBy(d => d.To.Ordinal)
-                .Select(d => new BrokenLinkLine(
+            .. _relayedLinks
+                .Values.OrderBy(relayed => relayed.To.Ordinal)
+                .Select(relayed => new BrokenLinkLine(
                     membership.Self.Name,
-                    d.To.Name,
-                    Stopwatch.GetElapsedTime(d.Since).TotalSeconds,
-                    d.Through.Name
+                    relayed.To.Name,
+                    Stopwatch.GetElapsedTime(relayed.Since).TotalSeconds,
+                    relayed.Through.Name
                 )),
         ];
 
-    /// <summary>For the diagnostics.</summary>
-    public IEnumerable<string> Warnings => _detours.Values.Select(TextOf);
+    /// <summary>A warning for each relayed link, for the diagnostics.</summary>
+    public IEnumerable<string> Warnings => _relayedLinks.Values.Select(Describe);
 
+    /// <summary>Checks the links once per heartbeat interval, until this node's incarnation ends.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
         await Task.Delay(4 * heartbeat, stop).ConfigureAwait(false); // A starting node reaches no member yet.
-        for (var turn = 0L; !membership.Ended.IsCompleted; turn++)
+        for (var round = 0L; !membership.Ended.IsCompleted; round++)
         {
-            await LookAsync(membership.Snapshot, turn).WaitAsync(stop).ConfigureAwait(false);
+            await CheckLinksAsync(membership.Snapshot, round).WaitAsync(stop).ConfigureAwait(false);
             await Task.Delay(heartbeat, stop).ConfigureAwait(false);
         }
     }
 
-    private async Task LookAsync(MembershipSnapshot snapshot, long turn)
+    private async Task CheckLinksAsync(MembershipSnapshot snapshot, long round)
     {
-        foreach (var gone in _detours.Values.Where(d => !IsIn(d.To) || !IsIn(d.Through)))
-            End(gone);
-        var doubted = snapshot
-            .Members.Where(row => _detours.ContainsKey(row.Id) || !membership.IsReachable(row))
-            .Select(row => (Incarnation: row, Knock: transport.Dialler.ReachesAsync(At(row))))
+        foreach (var obsolete in _relayedLinks.Values.Where(relayed => !IsUp(relayed.To) || !IsUp(relayed.Through)))
+            StopRelaying(obsolete);
+        var probes = snapshot
+            .Members.Where(row => _relayedLinks.ContainsKey(row.Id) || !membership.IsReachable(row))
+            .Select(row => (Peer: row, Direct: transport.Dialler.ReachesAsync(AddressOf(row))))
             .ToList();
-        await ((Task)Task.WhenAll(doubted.Select(d => d.Knock)))
-            .WaitAsync(AnswersWithin)
+        await ((Task)Task.WhenAll(probes.Select(probe => probe.Direct)))
+            .WaitAsync(DirectProbeTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var broken = doubted.Where(d => !HasAnswered(d.Knock)).Select(d => d.Incarnation.Id).ToList();
-        foreach (var detour in _detours.Values)
-            Count(detour, isGood: !broken.Contains(detour.To.Id));
-        var helpers = DetourRule.Helpers(snapshot, membership.Self.Id, broken, turn).ToList();
-        await Task.WhenAll(
-                doubted
-                    .Where(d => broken.Contains(d.Incarnation.Id) && !membership.IsReachable(d.Incarnation))
-                    .Select(async d =>
-                    {
-                        if (
-                            _detours.TryGetValue(d.Incarnation.Id, out var known)
-                            && await FindAsync(d.Incarnation, [known.Through]).ConfigureAwait(false) is not null
-                        )
-                            return;
-                        // A node that is short of CPU may only have been late to see the answer.
-                        if (
-                            await FindAsync(d.Incarnation, helpers).ConfigureAwait(false) is { } through
-                            && !HasAnswered(d.Knock)
-                        )
-                            Begin(d.Incarnation, through);
-                    })
-            )
-            .ConfigureAwait(false);
+        var broken = probes.Where(probe => !HasSucceeded(probe.Direct)).Select(probe => probe.Peer.Id).ToList();
+        foreach (var relayed in _relayedLinks.Values)
+            RecordDirectCheck(relayed, hasPassed: !broken.Contains(relayed.To.Id));
+        var candidates = DetourRule.Helpers(snapshot, membership.Self.Id, broken, round).ToList();
+        var repairs = probes
+            .Where(probe => broken.Contains(probe.Peer.Id) && !membership.IsReachable(probe.Peer))
+            .Select(probe => TryRelayAsync(probe.Peer, probe.Direct, candidates));
+        await Task.WhenAll(repairs).ConfigureAwait(false);
 
-        bool IsIn(Incarnation other) => snapshot.Find(other.Id) is { State: IncarnationState.Up };
+        bool IsUp(Incarnation other) => snapshot.Find(other.Id) is { State: IncarnationState.Up };
     }
 
-    /// <summary>The quickest of them to reach the peer; null for none.</summary>
-    private async Task<Incarnation?> FindAsync(Incarnation peer, List<Incarnation> helpers)
+    /// <summary>
+    /// Relays the link to an unreachable peer through one of the candidates, unless its current intermediate node still
+    /// reaches it.
+    /// </summary>
+    private async Task TryRelayAsync(Incarnation peer, Task<bool> directProbe, List<Incarnation> candidates)
     {
-        var late = Task.Delay(FoundWithin);
-        await foreach (var found in Task.WhenEach(helpers.Select(TryAsync)).ConfigureAwait(false))
-            if (found.Result is { } helper)
-                return helper;
+        if (
+            _relayedLinks.TryGetValue(peer.Id, out var current)
+            && await FindIntermediateAsync(peer, [current.Through]).ConfigureAwait(false) is not null
+        )
+            return;
+        // The direct probe is checked again, because a node that is short of CPU may only have seen its result late.
+        if (
+            await FindIntermediateAsync(peer, candidates).ConfigureAwait(false) is { } through
+            && !HasSucceeded(directProbe)
+        )
+            StartRelaying(peer, through);
+    }
+
+    /// <summary>Returns the first candidate through which the peer can be reached; null if there is none.</summary>
+    private async Task<Incarnation?> FindIntermediateAsync(Incarnation peer, List<Incarnation> candidates)
+    {
+        var timeout = Task.Delay(RelayProbeTimeout);
+        await foreach (var found in Task.WhenEach(candidates.Select(TryAsync)).ConfigureAwait(false))
+            if (found.Result is { } candidate)
+                return candidate;
         return null;
 
-        async Task<Incarnation?> TryAsync(Incarnation helper)
+        async Task<Incarnation?> TryAsync(Incarnation candidate)
         {
-            var reaches = transport.Dialler.ReachesAsync(At(peer), At(helper));
-            await Task.WhenAny(reaches, late).ConfigureAwait(false);
-            return HasAnswered(reaches) ? helper : null;
+            var reaches = transport.Dialler.ReachesAsync(AddressOf(peer), AddressOf(candidate));
+            await Task.WhenAny(reaches, timeout).ConfigureAwait(false);
+            return HasSucceeded(reaches) ? candidate : null;
         }
     }
 
-    private void Begin(Incarnation peer, Incarnation through)
+    private void StartRelaying(Incarnation peer, Incarnation through)
     {
-        var detour = _detours[peer.Id] = new Detour(
+        var relayed = _relayedLinks[peer.Id] = new RelayedLink(
             peer,
             through,
-            _detours.GetValueOrDefault(peer.Id)?.Since ?? Stopwatch.GetTimestamp()
+            _relayedLinks.GetValueOrDefault(peer.Id)?.Since ?? Stopwatch.GetTimestamp()
         );
-        ways.Lead(At(peer), At(through));
+        routes.Lead(AddressOf(peer), AddressOf(through));
         membership.Expect(peer);
-        // A link that lives beats five times in that time.
-        foreach (
-            var link in transport.Links.Where(l => l.SilentFor > 2 * heartbeat && (!l.IsDialled || Leads(l, peer)))
-        )
-            link.HangUp();
-        Begins(log, TextOf(detour));
-        // Both ends tell of it, and a link may come and go.
-        var id = FormattableString.Invariant(
-            $"link-{Math.Min(peer.Id, membership.Self.Id)}-{Math.Max(peer.Id, membership.Self.Id)}-{TimeProvider.System.GetUtcNow():yyyyMMddHH}"
+        // A working link carries five heartbeats in this time. The peer of an inbound link is unknown, so all silent
+        // inbound links are closed too.
+        var silentLinks = transport.Links.Where(link =>
+            link.SilentFor > 2 * heartbeat && (!link.IsDialled || IsLinkTo(link, peer))
         );
-        tell(new ClusterEvent(id, ClusterEvent.Link, peer.Name, TextOf(detour)));
+        foreach (var silent in silentLinks)
+            silent.HangUp();
+        LogRelayed(log, Describe(relayed));
+        // Both ends report the event, and a link may flap, so the id is the same for a pair of nodes within an hour.
+        var lowerId = Math.Min(peer.Id, membership.Self.Id);
+        var higherId = Math.Max(peer.Id, membership.Self.Id);
+        var id = FormattableString.Invariant($"link-{lowerId}-{higherId}-{TimeProvider.System.GetUtcNow():yyyyMMddHH}");
+        reportEvent(new ClusterEvent(id, ClusterEvent.Link, peer.Name, Describe(relayed)));
     }
 
-    private void Count(Detour detour, bool isGood)
+    /// <summary>
+    /// Counts a check of the direct link, and switches back to it after enough successes. One success is enough if the
+    /// relayed link does not work either.
+    /// </summary>
+    private void RecordDirectCheck(RelayedLink relayed, bool hasPassed)
     {
-        detour = _detours[detour.To.Id] = detour with { GoodLooks = isGood ? detour.GoodLooks + 1 : 0 };
-        if (detour.GoodLooks < (membership.IsReachable(detour.To) ? MendedAfter : 1))
+        relayed = _relayedLinks[relayed.To.Id] = relayed with
+        {
+            PassedChecks = hasPassed ? relayed.PassedChecks + 1 : 0,
+        };
+        if (relayed.PassedChecks < (membership.IsReachable(relayed.To) ? ChecksUntilRepaired : 1))
             return;
-        End(detour);
-        Ends(log, detour.To.Name);
+        StopRelaying(relayed);
+        LogDirectAgain(log, relayed.To.Name);
     }
 
-    private void End(Detour detour)
+    private void StopRelaying(RelayedLink relayed)
     {
-        _detours.TryRemove(detour.To.Id, out _);
-        ways.Straighten(At(detour.To));
-        foreach (var link in transport.Links.Where(l => l.IsDetour && Leads(l, detour.To)))
+        _relayedLinks.TryRemove(relayed.To.Id, out _);
+        routes.Straighten(AddressOf(relayed.To));
+        foreach (var link in transport.Links.Where(l => l.IsDetour && IsLinkTo(l, relayed.To)))
             link.HangUp();
     }
 
-    private string TextOf(Detour detour) =>
-        $"{membership.Self.Name} reaches {detour.To.Name} only through {detour.Through.Name}. Fix the network between the two before you stop that node.";
+    private string Describe(RelayedLink relayed) =>
+        $"{membership.Self.Name} reaches {relayed.To.Name} only through {relayed.Through.Name}. "
+        + "Fix the network between the two before you stop that node.";
 
-    private static bool Leads(Link link, Incarnation to) =>
-        LinkWays.KeyOf(link.RemoteAddress) == LinkWays.KeyOf(At(to));
+    private static bool IsLinkTo(Link link, Incarnation to) =>
+        LinkWays.KeyOf(link.RemoteAddress) == LinkWays.KeyOf(AddressOf(to));
 
-    private static Address At(Incarnation incarnation) => Address.Parse(incarnation.Address);
+    private static Address AddressOf(Incarnation incarnation) => Address.Parse(incarnation.Address);
 
-    private static bool HasAnswered(Task<bool> asked) => asked is { IsCompletedSuccessfully: true, Result: true };
+    private static bool HasSucceeded(Task<bool> probe) => probe is { IsCompletedSuccessfully: true, Result: true };
 
-    [LoggerMessage(1301, LogLevel.Warning, "{Text}")]
-    private static partial void Begins(ILogger log, string text);
+    [LoggerMessage(1301, LogLevel.Warning, "{Text}", EventName = "Begins")]
+    private static partial void LogRelayed(ILogger log, string text);
 
-    [LoggerMessage(1302, LogLevel.Information, "{Node} is reached directly again")]
-    private static partial void Ends(ILogger log, string node);
+    [LoggerMessage(1302, LogLevel.Information, "{Node} is reached directly again", EventName = "Ends")]
+    private static partial void LogDirectAgain(ILogger log, string node);
 
-    private sealed record Detour(Incarnation To, Incarnation Through, long Since, int GoodLooks = 0);
+    private sealed record RelayedLink(Incarnation To, Incarnation Through, long Since, int PassedChecks = 0);
 }

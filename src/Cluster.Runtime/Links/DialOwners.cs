@@ -5,10 +5,14 @@ using Akka.Remote;
 namespace ActorCluster.Links;
 
 /// <summary>
-/// Knows when the actor of Akka.Remote that asked for a link has stopped, which Akka.Remote tells no transport. A link that is made after that would beat for ever with
-/// nobody behind it, and the other node would read no other.
+/// Detects when the Akka.Remote actor that requested an outbound link (the link's owner) has stopped. Akka.Remote does
+/// not tell the transport. A link that is established after that would exchange heartbeats forever without a reader,
+/// and the other node would read from no other link.
 /// </summary>
-/// <remarks>Without a mailbox: word of one owner's end must not arrive after the next has dialled. Thread-safe.</remarks>
+/// <remarks>
+/// Thread-safe. It has no mailbox, because the notification that one owner has stopped must not arrive after the next
+/// owner has dialled.
+/// </remarks>
 internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 {
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _owners = [];
@@ -17,7 +21,10 @@ internal sealed class DialOwners(IActorRefProvider provider) : MinimalActorRef
 
     public override IActorRefProvider Provider => provider;
 
-    /// <summary>A peer has one at a time. The task ends with this one.</summary>
+    /// <summary>
+    /// Registers a new owner for a peer, which replaces the previous one. Returns a task that completes when the new
+    /// owner has stopped or is replaced.
+    /// </summary>
     public Task Add(Address peer)
     {
         End(peer);

@@ -4,37 +4,49 @@ using Akka.Remote.Transport;
 
 namespace ActorCluster.Links;
 
-/// <summary>Calls other nodes, by the way that is known at the moment. Thread-safe.</summary>
-internal sealed class Dialler(Connector connector, LinkWays ways, CancellationToken stop)
+/// <summary>
+/// Opens connections to other nodes, directly or through the intermediate node that <see cref="LinkWays"/> currently
+/// names. Thread-safe.
+/// </summary>
+internal sealed class Dialler(Connector connector, LinkWays routes, CancellationToken stop)
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Tries a member again and again for as long as it is one; anybody else once.</summary>
+    /// <summary>
+    /// Connects to a node. Attempts to reach a member are retried for as long as it is a member; any other node gets
+    /// one attempt.
+    /// </summary>
     /// <remarks>
-    /// Told that a dial has failed, Akka.Remote forgets how it has numbered its system messages. Where the other end has not, the next one that is sent,
-    /// perhaps days later, is dropped or has one quarantine the other.
+    /// When Akka.Remote learns that a dial has failed, it resets the sequence numbers of its system messages. If the
+    /// other end has not reset its own, the next system message, perhaps days later, is dropped or makes one node
+    /// quarantine the other.
     /// </remarks>
-    /// <param name="peer">Whom.</param>
-    /// <param name="within">After which Akka.Remote would give up by itself, and never close what came later.</param>
-    /// <param name="abandoned">Nobody wants it any more.</param>
-    /// <exception cref="InvalidAssociationException">Why the last try has failed.</exception>
-    public async Task<(Connection Connection, bool IsDetour)> DialAsync(Address peer, TimeSpan within, Task abandoned)
+    /// <param name="peer">The node to connect to.</param>
+    /// <param name="timeout">
+    /// The timeout after which Akka.Remote gives up. It would never close a connection that came later.
+    /// </param>
+    /// <param name="abandoned">Completes when the connection is no longer needed.</param>
+    /// <exception cref="InvalidAssociationException">
+    /// No attempt succeeded. The message says why the last one failed.
+    /// </exception>
+    public async Task<(Connection Connection, bool IsRelayed)> DialAsync(Address peer, TimeSpan timeout, Task abandoned)
     {
-        var (member, since) = (ways.MemberAt(LinkWays.KeyOf(peer)), Stopwatch.GetTimestamp());
+        var member = routes.MemberAt(LinkWays.KeyOf(peer));
+        var startedAt = Stopwatch.GetTimestamp();
         while (true)
         {
-            using var limit = Connector.Limit(stop);
-            var through = ways.To(peer);
-            var dialled = through is null
-                ? connector.DialAsync(peer, limit.Token)
-                : Passage.DialAsync(connector, peer, through, limit.Token);
-            while (await Task.WhenAny(dialled, Task.Delay(LookEvery)).ConfigureAwait(false) != dialled)
-                if (IsOver() || ways.To(peer) != through)
-                    await limit.CancelAsync().ConfigureAwait(false);
+            using var attemptTimeout = Connector.Limit(stop);
+            var through = routes.To(peer);
+            var attempt = through is null
+                ? connector.DialAsync(peer, attemptTimeout.Token)
+                : Passage.DialAsync(connector, peer, through, attemptTimeout.Token);
+            while (await Task.WhenAny(attempt, Task.Delay(CheckInterval)).ConfigureAwait(false) != attempt)
+                if (ShouldGiveUp() || routes.To(peer) != through)
+                    await attemptTimeout.CancelAsync().ConfigureAwait(false);
             try
             {
-                var connection = await dialled.ConfigureAwait(false);
+                var connection = await attempt.ConfigureAwait(false);
                 if (!abandoned.IsCompleted)
                     return (connection, through is not null);
                 connection.Dispose();
@@ -42,37 +54,41 @@ internal sealed class Dialler(Connector connector, LinkWays ways, CancellationTo
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {
-                if (ways.To(peer) != through && !IsOver())
+                if (routes.To(peer) != through && !ShouldGiveUp())
                     continue;
-                if (member is not null && !IsOver())
+                if (member is not null && !ShouldGiveUp())
                 {
-                    ways.Missed(member);
-                    await Task.Delay(AgainAfter).ConfigureAwait(false);
+                    routes.Missed(member);
+                    await Task.Delay(RetryDelay).ConfigureAwait(false);
                 }
-                if (member is null || IsOver())
+                if (member is null || ShouldGiveUp())
                     throw new InvalidAssociationException(
                         $"No link to {peer}: {(cause is OperationCanceledException ? "no answer" : cause.Message)}"
                     );
             }
         }
 
-        bool IsOver() =>
+        bool ShouldGiveUp() =>
             stop.IsCancellationRequested
             || abandoned.IsCompleted
-            || Stopwatch.GetElapsedTime(since) > within * 0.9
-            || (member is not null && ways.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
+            || Stopwatch.GetElapsedTime(startedAt) > timeout * 0.9
+            || (member is not null && routes.MemberAt(LinkWays.KeyOf(peer))?.Id != member.Id);
     }
 
-    /// <summary>Whether a connection to a node can be made now: directly, or through another.</summary>
+    /// <summary>
+    /// Whether a node accepts a connection now: directly, or through the intermediate node <paramref name="through"/>.
+    /// </summary>
     public async Task<bool> ReachesAsync(Address peer, Address? through = null)
     {
-        using var limit = Connector.Limit(stop);
+        using var attemptTimeout = Connector.Limit(stop);
         try
         {
             if (through is null)
-                (await connector.KnockAsync(peer, limit.Token).ConfigureAwait(false)).Dispose();
+                (await connector.KnockAsync(peer, attemptTimeout.Token).ConfigureAwait(false)).Dispose();
             else
-                (await Passage.DialAsync(connector, peer, through, limit.Token).ConfigureAwait(false)).Dispose();
+                (
+                    await Passage.DialAsync(connector, peer, through, attemptTimeout.Token).ConfigureAwait(false)
+                ).Dispose();
             return true;
         }
         catch (Exception cause) when (Connection.IsBreak(cause))

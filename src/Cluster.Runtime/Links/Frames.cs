@@ -3,7 +3,10 @@ using System.Buffers.Binary;
 
 namespace ActorCluster.Links;
 
-/// <summary>What goes over a link: four bytes of length, the lowest first, and so many bytes. Akka.Remote's own transport speaks the same.</summary>
+/// <summary>
+/// The wire format of a link. A frame is a four-byte little-endian length followed by that many bytes, as in
+/// Akka.Remote's own transport.
+/// </summary>
 internal static class Frames
 {
     public static void Write(IBufferWriter<byte> to, ReadOnlySpan<byte> frame)
@@ -13,8 +16,8 @@ internal static class Frames
         to.Write(frame);
     }
 
-    /// <summary>Takes the first frame off the bytes; null while it is not whole.</summary>
-    /// <exception cref="InvalidDataException">It is too long.</exception>
+    /// <summary>Removes the first frame from the bytes and returns it; null if the frame is incomplete.</summary>
+    /// <exception cref="InvalidDataException">The frame is too long.</exception>
     public static byte[]? Take(ref ReadOnlySequence<byte> bytes, long bytesMax)
     {
         var reader = new SequenceReader<byte>(bytes);

@@ -5,29 +5,38 @@ using Google.Protobuf;
 
 namespace ActorCluster.Links;
 
-/// <summary>A connection as Akka.Remote uses it. Frames that gather while one write is under way leave in the next. Thread-safe.</summary>
+/// <summary>
+/// Adapts a <see cref="Connection"/> to an association handle of Akka.Remote. Frames that queue up during one write are
+/// sent together in the next. Thread-safe.
+/// </summary>
 internal sealed class Link(Connection connection, Address local, Address remote) : AssociationHandle(local, remote)
 {
-    /// <summary>Beyond that Akka.Remote is told to try later.</summary>
+    /// <summary>
+    /// With this many bytes queued, <see cref="Write"/> returns false, which makes Akka.Remote retry later.
+    /// </summary>
     public const int UnsentBytesMax = 8 << 20;
 
     private const int BatchBytes = 64 * 1024;
 
-    private static readonly TimeSpan LastFramesWithin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LastFramesTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ListenerTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Channel<ByteString> _unsent = Channel.CreateUnbounded<ByteString>(new() { SingleReader = true });
-    private readonly TaskCompletionSource _hungUp = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _unsentBytes;
-    private long _heardAt = Environment.TickCount64;
+    private long _lastReceivedAt = Environment.TickCount64;
 
-    /// <summary>By this node. Whose the others are only Akka.Remote knows.</summary>
+    /// <summary>
+    /// Whether this node has opened the link. Only Akka.Remote knows which node an inbound link belongs to.
+    /// </summary>
     public bool IsDialled { get; init; }
 
-    /// <summary>This node has dialled it through another.</summary>
+    /// <summary>Whether this node has opened the link through an intermediate node.</summary>
     public bool IsDetour { get; init; }
 
-    public TimeSpan SilentFor => TimeSpan.FromMilliseconds(Environment.TickCount64 - Volatile.Read(ref _heardAt));
+    /// <summary>The time since the last frame arrived.</summary>
+    public TimeSpan SilentFor =>
+        TimeSpan.FromMilliseconds(Environment.TickCount64 - Volatile.Read(ref _lastReceivedAt));
 
     public override bool Write(ByteString payload)
     {
@@ -40,30 +49,35 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     [Obsolete("For Akka.Remote; call HangUp.")]
     public override void Disassociate() => HangUp();
 
-    /// <summary>Sends what is left, and ends. To Akka.Remote the connection has broken, and it dials again.</summary>
+    /// <summary>
+    /// Sends the queued frames and closes the link. Akka.Remote sees a broken connection, and reconnects.
+    /// </summary>
     public void HangUp()
     {
         _unsent.Writer.TryComplete();
-        _hungUp.TrySetResult();
+        _closed.TrySetResult();
     }
 
-    /// <summary>A little later, since an owner that stops in good order has a last word.</summary>
+    /// <summary>
+    /// Closes the link shortly after the actor that requested it has stopped. The delay lets an actor that stops
+    /// gracefully send its last frame.
+    /// </summary>
     public async Task HangUpAfterAsync(Task abandoned)
     {
-        await Task.WhenAny(abandoned, _hungUp.Task).ConfigureAwait(false);
-        await _hungUp.Task.WaitAsync(LastFramesWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAny(abandoned, _closed.Task).ConfigureAwait(false);
+        await _closed.Task.WaitAsync(LastFramesTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         HangUp();
     }
 
-    /// <summary>Carries frames until the connection is closed.</summary>
-    /// <param name="first">What was read from it already.</param>
-    /// <param name="warn">Told what an operator must mend.</param>
+    /// <summary>Sends and receives frames until the connection is closed.</summary>
+    /// <param name="first">A frame that was already read from the connection; null for none.</param>
+    /// <param name="warn">Logs a problem that an operator must fix.</param>
     public async Task RunAsync(byte[]? first, Action<string> warn)
     {
-        var sent = SendAsync();
+        var sending = SendAsync();
         _ = ReceiveAsync(first, warn);
-        await Task.WhenAny(sent, _hungUp.Task).ConfigureAwait(false);
-        await sent.WaitAsync(LastFramesWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAny(sending, _closed.Task).ConfigureAwait(false);
+        await sending.WaitAsync(LastFramesTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         connection.Dispose();
     }
 
@@ -82,8 +96,8 @@ internal sealed class Link(Connection connection, Address local, Address remote)
         }
         catch (Exception cause) when (Connection.IsBreak(cause))
         {
-            // What has arrived is still to be read: it may say why the other has gone.
-            await _hungUp.Task.WaitAsync(LastFramesWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // Leaves time to read the frames that have already arrived, because they may say why the peer has gone.
+            await _closed.Task.WaitAsync(LastFramesTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -93,16 +107,16 @@ internal sealed class Link(Connection connection, Address local, Address remote)
         try
         {
             listener = await ReadHandlerSource
-                .Task.WaitAsync(TakenWithin)
+                .Task.WaitAsync(ListenerTimeout)
                 .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (first is not null)
-                Hear(first);
-            await connection.ReadAsync(Hear).ConfigureAwait(false);
+                Deliver(first);
+            await connection.ReadAsync(Deliver).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is TimeoutException || Connection.IsBreak(cause))
         {
             if (cause is InvalidDataException)
-                warn($"The link with {RemoteAddress} is ended: {cause.Message}. Give all nodes the same.");
+                warn($"The link with {RemoteAddress} is closed: {cause.Message}. Give all nodes the same value.");
         }
         finally
         {
@@ -110,9 +124,9 @@ internal sealed class Link(Connection connection, Address local, Address remote)
             listener?.Notify(new Disassociated(DisassociateInfo.Unknown));
         }
 
-        bool Hear(byte[] frame)
+        bool Deliver(byte[] frame)
         {
-            Volatile.Write(ref _heardAt, Environment.TickCount64);
+            Volatile.Write(ref _lastReceivedAt, Environment.TickCount64);
             listener.Notify(new InboundPayload(UnsafeByteOperations.UnsafeWrap(frame)));
             return true;
         }

@@ -10,44 +10,47 @@ using Akka.Remote.Transport;
 
 namespace ActorCluster.Links;
 
-/// <summary>Akka.Remote over the runtime's sockets, in place of DotNetty, whose addresses and frames it keeps: it can reach a node through another.</summary>
+/// <summary>
+/// An Akka.Remote transport on .NET sockets. It replaces DotNetty and keeps its addresses and frames, but can also
+/// reach a node through an intermediate node.
+/// </summary>
 internal sealed class LinkTransport : Transport
 {
-    /// <summary>Callers that have not shown the secret yet.</summary>
-    private const int StrangersMax = 1_000;
+    /// <summary>The maximum number of inbound connections that have not completed the TLS handshake yet.</summary>
+    private const int HandshakesMax = 1_000;
 
-    /// <summary>Akka.Remote wraps a message after it has measured it.</summary>
-    private const int WrapBytes = 16;
+    /// <summary>The allowance for the envelope that Akka.Remote adds after it has checked a message's size.</summary>
+    private const int EnvelopeBytes = 16;
 
-    private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan WarnEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan AcceptRetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<Link, Task> _links = new(ReferenceEqualityComparer.Instance);
     private readonly CancellationTokenSource _stop = new();
-    private readonly SemaphoreSlim _strangers = new(StrangersMax);
-    private readonly LinkWays _ways;
+    private readonly SemaphoreSlim _handshakeSlots = new(HandshakesMax);
+    private readonly LinkWays _routes;
     private readonly Connector _connector;
     private readonly DialOwners _owners;
     private TcpListener? _listener;
     private Address _self = Address.AllSystems;
-    private long _warnsAt;
+    private long _nextWarningAt;
 
     public LinkTransport(ActorSystem system, Config config)
     {
-        (System, Config, SchemeIdentifier) = (system, config, "ssl.tcp");
+        System = system;
+        Config = config;
+        SchemeIdentifier = "ssl.tcp";
         MaximumPayloadBytes = config.GetByteSize("maximum-frame-size", null)!.Value;
-        _ways = system.Settings.Setup.Get<LinkWays>().Value;
+        _routes = system.Settings.Setup.Get<LinkWays>().Value;
         _connector = new Connector(
-            _ways.Secret,
-            MaximumPayloadBytes + WrapBytes,
+            _routes.Secret,
+            MaximumPayloadBytes + EnvelopeBytes,
             config.GetBoolean("dns-use-ipv6") ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork
         );
-        Dialler = new Dialler(_connector, _ways, _stop.Token);
-        system.EventStream.Subscribe(
-            _owners = new DialOwners(((ExtendedActorSystem)system).Provider),
-            typeof(DisassociatedEvent)
-        );
-        _ways.Transport = this;
+        Dialler = new Dialler(_connector, _routes, _stop.Token);
+        _owners = new DialOwners(((ExtendedActorSystem)system).Provider);
+        system.EventStream.Subscribe(_owners, typeof(DisassociatedEvent));
+        _routes.Transport = this;
     }
 
     public Dialler Dialler { get; }
@@ -70,20 +73,20 @@ internal sealed class LinkTransport : Transport
             Config.GetString("public-hostname") is { Length: > 0 } name ? name : host,
             Config.GetInt("public-port") is > 0 and var port ? port : ((IPEndPoint)_listener.LocalEndpoint).Port
         );
-        var taker = new TaskCompletionSource<IAssociationEventListener>(
+        var listenerSource = new TaskCompletionSource<IAssociationEventListener>(
             TaskCreationOptions.RunContinuationsAsynchronously
         );
-        _ = AcceptAsync(_listener, taker.Task);
-        return (_self, taker);
+        _ = AcceptAsync(_listener, listenerSource.Task);
+        return (_self, listenerSource);
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         var abandoned = _owners.Add(remoteAddress);
-        var (connection, isDetour) = await Dialler
+        var (connection, isRelayed) = await Dialler
             .DialAsync(remoteAddress, Config.GetTimeSpan("connection-timeout"), abandoned)
             .ConfigureAwait(false);
-        var link = new Link(connection, _self, remoteAddress) { IsDialled = true, IsDetour = isDetour };
+        var link = new Link(connection, _self, remoteAddress) { IsDialled = true, IsDetour = isRelayed };
         _ = RunAsync(link, first: null);
         _ = link.HangUpAfterAsync(abandoned);
         return link;
@@ -97,48 +100,54 @@ internal sealed class LinkTransport : Transport
         return true;
     }
 
-    private async Task AcceptAsync(TcpListener listener, Task<IAssociationEventListener> taker)
+    private async Task AcceptAsync(TcpListener listener, Task<IAssociationEventListener> pendingListener)
     {
         while (!_stop.IsCancellationRequested)
         {
             try
             {
-                var takes = await taker.WaitAsync(_stop.Token).ConfigureAwait(false);
+                var associationListener = await pendingListener.WaitAsync(_stop.Token).ConfigureAwait(false);
                 var socket = await listener.AcceptSocketAsync(_stop.Token).ConfigureAwait(false);
-                if (_strangers.CurrentCount == 0)
+                if (_handshakeSlots.CurrentCount == 0)
                     Warn(
-                        $"{StrangersMax} callers of this node's link show no secret, and members wait behind them. Close the port to strangers."
+                        $"{HandshakesMax} connections to this node's link port have not authenticated, "
+                            + "and members wait behind them. Let only other nodes reach the port."
                     );
-                await _strangers.WaitAsync().ConfigureAwait(false); // A stop ends them all.
-                _ = Task.Run(() => AnswerAsync(socket, takes));
+                // This wait needs no token: a stop ends all handshakes, which releases their slots.
+                await _handshakeSlots.WaitAsync().ConfigureAwait(false);
+                _ = Task.Run(() => ServeInboundAsync(socket, associationListener));
             }
             catch (Exception cause) when (Connection.IsBreak(cause))
             {
                 if (!_stop.IsCancellationRequested)
-                    Warn($"A link cannot be taken: {cause.Message}");
-                await Task.Delay(AgainAfter).ConfigureAwait(false);
+                    Warn($"An inbound link cannot be accepted: {cause.Message}");
+                await Task.Delay(AcceptRetryDelay).ConfigureAwait(false);
             }
         }
     }
 
-    private async Task AnswerAsync(Socket socket, IAssociationEventListener taker)
+    /// <summary>
+    /// Serves an inbound connection. Its first frame shows whether it is a link to this node, or is to be relayed to
+    /// another member.
+    /// </summary>
+    private async Task ServeInboundAsync(Socket socket, IAssociationEventListener associationListener)
     {
-        using var limit = Connector.Limit(_stop.Token);
+        using var timeout = Connector.Limit(_stop.Token);
         var from = (IPEndPoint)socket.RemoteEndPoint!;
         try
         {
-            using var caller = await KnowAsync().ConfigureAwait(false);
-            var first = await caller.ReadOneAsync(limit.Token).ConfigureAwait(false);
-            if (Passage.TargetOf(first) is not { } wanted)
+            using var caller = await AuthenticateAsync().ConfigureAwait(false);
+            var first = await caller.ReadOneAsync(timeout.Token).ConfigureAwait(false);
+            if (Passage.TargetOf(first) is not { } targetKey)
             {
                 var link = new Link(caller, _self, AddressOf($"{from.Address}", from.Port));
-                taker.Notify(new InboundAssociation(link));
+                associationListener.Notify(new InboundAssociation(link));
                 await RunAsync(link, first).ConfigureAwait(false);
             }
-            else if (_ways.MemberAt(wanted) is { } member)
+            else if (_routes.MemberAt(targetKey) is { } member)
             {
                 using var target = await _connector
-                    .DialAsync(Address.Parse(member.Address), limit.Token)
+                    .DialAsync(Address.Parse(member.Address), timeout.Token)
                     .ConfigureAwait(false);
                 await Passage.CarryAsync(caller, target, _stop.Token).ConfigureAwait(false);
             }
@@ -151,15 +160,15 @@ internal sealed class LinkTransport : Transport
                 );
         }
 
-        async Task<Connection> KnowAsync()
+        async Task<Connection> AuthenticateAsync()
         {
             try
             {
-                return await _connector.AcceptAsync(socket, limit.Token).ConfigureAwait(false);
+                return await _connector.AcceptAsync(socket, timeout.Token).ConfigureAwait(false);
             }
             finally
             {
-                _strangers.Release();
+                _handshakeSlots.Release();
             }
         }
     }
@@ -179,12 +188,12 @@ internal sealed class LinkTransport : Transport
             port
         );
 
-    /// <summary>Seldom: anybody who reaches the port can cause it.</summary>
+    /// <summary>Logs a warning at most once a minute, because any client that reaches the port can cause one.</summary>
     private void Warn(string text)
     {
-        if (Environment.TickCount64 < _warnsAt)
+        if (Environment.TickCount64 < _nextWarningAt)
             return;
-        _warnsAt = Environment.TickCount64 + (long)WarnEvery.TotalMilliseconds;
+        _nextWarningAt = Environment.TickCount64 + (long)WarningInterval.TotalMilliseconds;
         System.Log.Warning("{0}", text);
     }
 }

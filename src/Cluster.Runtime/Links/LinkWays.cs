@@ -5,33 +5,50 @@ using Akka.Actor.Setup;
 
 namespace ActorCluster.Links;
 
-/// <summary>What a node and its transport, which Akka.Remote makes, know of each other. Thread-safe.</summary>
-/// <param name="secret">Who shows it is let in.</param>
-/// <param name="fellows">The rows, while this node is in; else none.</param>
-/// <param name="suspect">Told of a member to which no connection can be made.</param>
-internal sealed class LinkWays(ClusterSecret secret, Func<IEnumerable<Incarnation>> fellows, Action<Address> suspect)
-    : Setup
+/// <summary>
+/// The route to each peer, and the other state that a node shares with its <see cref="LinkTransport"/>. Akka.Remote
+/// creates the transport, so this is passed as a setup of the actor system. Thread-safe.
+/// </summary>
+/// <param name="secret">The cluster secret, which authenticates peers.</param>
+/// <param name="incarnations">
+/// Returns the rows of the membership table once this node has joined, and none before.
+/// </param>
+/// <param name="suspect">Called with the address of a member to which no connection can be made.</param>
+internal sealed class LinkWays(
+    ClusterSecret secret,
+    Func<IEnumerable<Incarnation>> incarnations,
+    Action<Address> suspect
+) : Setup
 {
-    private readonly ConcurrentDictionary<string, Address> _through = [];
+    private readonly ConcurrentDictionary<string, Address> _intermediates = [];
 
     public ClusterSecret Secret => secret;
 
-    /// <summary>Null before the actor system runs, and where the program has set another.</summary>
+    /// <summary>
+    /// The transport; null before the actor system runs, and if the application has configured another one.
+    /// </summary>
     public LinkTransport? Transport { get; set; }
 
-    /// <summary>Without the protocol, which each layer spells differently.</summary>
+    /// <summary>
+    /// Returns <c>host:port</c>. The protocol is left out, because each layer of Akka.Remote names it differently.
+    /// </summary>
     public static string KeyOf(Address address) => $"{address.Host}:{address.Port}";
 
-    /// <summary>Null where no member listens there, or this node is none.</summary>
+    /// <summary>
+    /// Returns the member that listens at <c>host:port</c>; null if there is none, or this node has not joined.
+    /// </summary>
     public Incarnation? MemberAt(string key) =>
-        fellows().FirstOrDefault(row => row.State == IncarnationState.Up && KeyOf(Address.Parse(row.Address)) == key);
+        incarnations()
+            .FirstOrDefault(row => row.State == IncarnationState.Up && KeyOf(Address.Parse(row.Address)) == key);
 
     public void Missed(Incarnation member) => suspect(Address.Parse(member.Address));
 
-    /// <summary>Through whom a node is dialled; null for directly.</summary>
-    public Address? To(Address peer) => _through.GetValueOrDefault(KeyOf(peer));
+    /// <summary>
+    /// Returns the intermediate node through which a peer is dialled; null if it is dialled directly.
+    /// </summary>
+    public Address? To(Address peer) => _intermediates.GetValueOrDefault(KeyOf(peer));
 
-    public void Lead(Address peer, Address through) => _through[KeyOf(peer)] = through;
+    public void Lead(Address peer, Address through) => _intermediates[KeyOf(peer)] = through;
 
-    public void Straighten(Address peer) => _through.TryRemove(KeyOf(peer), out _);
+    public void Straighten(Address peer) => _intermediates.TryRemove(KeyOf(peer), out _);
 }

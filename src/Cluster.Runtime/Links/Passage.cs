@@ -3,13 +3,20 @@ using Akka.Actor;
 
 namespace ActorCluster.Links;
 
-/// <summary>A connection to one node through another. Its first frame is a zero, with which none of Akka.Remote's begins, and the address; a zero comes back once that is reached.</summary>
+/// <summary>The protocol of a connection that reaches a node through an intermediate node.</summary>
+/// <remarks>
+/// The first frame is a zero byte, with which no frame of Akka.Remote begins, followed by the target's
+/// <c>host:port</c>. The intermediate node replies with a zero byte once it has reached the target.
+/// </remarks>
 internal static class Passage
 {
-    /// <summary>To whom a first frame wants; null where it is for this node.</summary>
+    /// <summary>
+    /// Returns the target that a connection's first frame names; null if the connection is for this node.
+    /// </summary>
     public static string? TargetOf(byte[] first) =>
         first is [0, .. var address] ? Encoding.UTF8.GetString(address) : null;
 
+    /// <summary>Connects to the intermediate node, and waits until that has connected to the target.</summary>
     public static async Task<Connection> DialAsync(
         Connector connector,
         Address to,
@@ -24,7 +31,7 @@ internal static class Passage
             await connection.FlushAsync(cancel).ConfigureAwait(false);
             return await connection.ReadOneAsync(cancel).ConfigureAwait(false) is [0]
                 ? connection
-                : throw new IOException($"{through} passes nothing on.");
+                : throw new IOException($"{through} does not relay the connection.");
         }
         catch
         {
@@ -33,7 +40,9 @@ internal static class Passage
         }
     }
 
-    /// <summary>On the node in the middle, until either end hangs up.</summary>
+    /// <summary>
+    /// Runs on the intermediate node. Confirms the connection, and copies bytes both ways until either end closes.
+    /// </summary>
     public static async Task CarryAsync(Connection caller, Connection target, CancellationToken stop)
     {
         caller.Write([0]);

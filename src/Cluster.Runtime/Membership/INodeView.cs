@@ -8,7 +8,7 @@ internal interface INodeView
     /// <summary>Whether this node can serve.</summary>
     HostState State { get; }
 
-    /// <summary>Says what to do if the host has not started this node yet; else null.</summary>
+    /// <summary>An error message with advice if the host has not started this node yet; otherwise null.</summary>
     string? NotStarted => null;
 
     /// <summary>Why the database heartbeat fails; null while it succeeds.</summary>
@@ -17,6 +17,6 @@ internal interface INodeView
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
 
-    /// <summary>The name of a node that does not announce a capability; null if all do.</summary>
+    /// <summary>Returns the name of a node that does not announce a capability; null if all nodes do.</summary>
     string? MemberWithout(string capability) => null;
 }

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Runs this node's incarnation: it registers, joins or bootstraps, writes heartbeats, downs failed nodes, and ends
-/// when it is downed itself.
+/// Runs this node's incarnation, which is one run of the node in the membership table. It registers the incarnation,
+/// joins or bootstraps the cluster, writes database heartbeats, downs failed nodes, and ends when it is downed itself.
 /// </summary>
 /// <remarks>Thread-safe. One loop reads the membership table, decides by pure rules, and acts.</remarks>
 internal sealed class MembershipAgent : IAsyncDisposable
@@ -20,27 +20,26 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan JoiningInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan SuspicionInterval = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan SuspicionMax = TimeSpan.FromSeconds(2);
 
     private const int DecisionsKept = 20;
+
+    /// <summary>The reason that is stored in <c>ac_life.why</c> for a graceful leave. It is a stored format.</summary>
     private const string LeftGracefully = "it left in good order";
 
     private readonly Cluster _cluster;
     private readonly IJoiner _joiner;
     private readonly MemberDowner _downer;
     private readonly DowningDecider _decider;
-    private readonly ConcurrentDictionary<string, long> _suspects = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<long, bool> _expected = [];
-    private readonly DistinctReasons _storeReasons = new();
+    private readonly SuspectedNodes _suspects = new();
+    private readonly ConcurrentDictionary<long, bool> _expectedViaRelay = [];
+    private readonly StoreOutageTracker _outage;
     private readonly SemaphoreSlim _wake = new(0);
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<NodeEnd> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ILogger _log;
     private readonly NodeTimes _times;
     private volatile MembershipSnapshot _snapshot = MembershipSnapshot.Empty;
-    private volatile string? _storeFault;
-    private volatile bool _leaving;
-    private long _storeUnavailableSince;
+    private volatile bool _isLeaving;
     private long _heartbeat;
     private string _timeline = "";
     private Task _loop = Task.CompletedTask;
@@ -49,12 +48,12 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private int _isDisposed;
 
     /// <param name="system">The actor system that joins.</param>
-    /// <param name="table">Owned by this agent, which disposes it.</param>
+    /// <param name="table">The membership table. This agent owns and disposes it.</param>
     /// <param name="self">The row to register.</param>
-    /// <param name="joiner">How it becomes a member.</param>
+    /// <param name="joiner">Makes the incarnation a member.</param>
     /// <param name="rules">Which side of a network partition survives.</param>
     /// <param name="times">When other nodes count as failed.</param>
-    /// <param name="log">For the operator.</param>
+    /// <param name="log">The node's log.</param>
     public MembershipAgent(
         ActorSystem system,
         MembershipTable table,
@@ -70,6 +69,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
         _joiner = joiner;
         _times = times;
         _log = log;
+        _outage = new StoreOutageTracker(log);
         _cluster = Cluster.Get(system);
         _downer = new MemberDowner(system, _cluster);
         _decider = new DowningDecider(self.Id, times, rules);
@@ -79,12 +79,15 @@ internal sealed class MembershipAgent : IAsyncDisposable
 
     public MembershipTable Table { get; }
 
-    /// <summary>All members register before they join, so one without a row uses another database and is downed.</summary>
+    /// <summary>
+    /// Whether to down members that have no row. All members register before they join, so a member without a row uses
+    /// another database.
+    /// </summary>
     public bool AdmitsOnlyRegistered { get; init; }
 
     /// <summary>
-    /// The application's resolver decides who is a member. This incarnation downs nobody, and registers again if its row is lost or
-    /// marked as down while Akka.Cluster still counts it.
+    /// Whether the application's split-brain resolver decides the membership. This incarnation then downs no member of
+    /// Akka.Cluster, and registers again if its row is lost or marked as down while Akka.Cluster still counts it.
     /// </summary>
     public bool FollowsAkka => _joiner is ExistingClusterJoiner;
 
@@ -106,10 +109,12 @@ internal sealed class MembershipAgent : IAsyncDisposable
     public ImmutableArray<string> Decisions { get; private set; } = [];
 
     /// <summary>Why the last call to the database failed; null while the database is available.</summary>
-    public string? StoreFault => _storeFault ?? (HasLostStore ? "no answer" : null); // A driver takes up to 10 s to give up.
+    /// <remarks>Missing heartbeats count as a failure too, because a driver takes up to 10 s to report one.</remarks>
+    public string? StoreFault => _outage.LastError ?? (HasLostStore ? "no answer" : null);
 
     /// <summary>
-    /// This node has lost the database and a member, so the others may have downed it without its knowledge.
+    /// Whether this node has lost both the database and a member, so that the others may have downed it without its
+    /// knowledge.
     /// </summary>
     public bool IsStranded => HasLostStore && !_snapshot.Members.All(IsReachable);
 
@@ -124,7 +129,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// </summary>
     public event Action? StoreLostCommits;
 
-    /// <summary>A second call does nothing.</summary>
+    /// <summary>Starts the loop. A second call does nothing.</summary>
     public void Start()
     {
         if (_isStarted)
@@ -139,23 +144,23 @@ internal sealed class MembershipAgent : IAsyncDisposable
     {
         if (address == _cluster.SelfAddress)
             return;
-        _suspects[address.ToString()] = Stopwatch.GetTimestamp();
+        _suspects.Add(address);
         Wake();
     }
 
     /// <inheritdoc cref="PeerMonitor.Expect" />
-    public void Expect(Incarnation incarnation) => _expected[incarnation.Id] = true;
+    public void Expect(Incarnation incarnation) => _expectedViaRelay[incarnation.Id] = true;
 
     /// <summary>
-    /// Called when a member has quarantined this node. With the database, its row says whether it is down. Without it,
-    /// this is the only notice that it gets.
+    /// Called when a member has quarantined this node. While the database is available, this node's row says whether it
+    /// is down. Without the database, the quarantine is the only notice that it gets.
     /// </summary>
-    public void QuarantinedBy(Address by)
+    public void QuarantinedBy(Address quarantiningNode)
     {
         if (
             HasLostStore
-            && !_leaving
-            && _snapshot.Members.FirstOrDefault(row => row.Address == by.ToString()) is { } member
+            && !_isLeaving
+            && _snapshot.Members.FirstOrDefault(row => row.Address == quarantiningNode.ToString()) is { } member
         )
             End(
                 new NodeEnd(
@@ -169,7 +174,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>
     /// From now on, this node downs only crashed and unresponsive nodes, because its own links are about to close.
     /// </summary>
-    public void BeginLeaving() => _leaving = true;
+    public void BeginLeaving() => _isLeaving = true;
 
     /// <summary>
     /// Marks this incarnation as down and releases its lock. Call it after the actor system has left the cluster.
@@ -178,7 +183,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) == 1)
             return;
-        _leaving = true;
+        _isLeaving = true;
         _ended.TrySetResult(new NodeEnd(ExitCodes.Left, LeftGracefully, Restarts: false));
         Wake();
         await _loop.ConfigureAwait(false);
@@ -202,10 +207,13 @@ internal sealed class MembershipAgent : IAsyncDisposable
             _wake.Release();
     }
 
-    /// <summary>Reads the table now, and waits up to one heartbeat interval for the new <see cref="Snapshot"/>.</summary>
+    /// <summary>
+    /// Reads the table now, and waits up to one heartbeat interval for the new <see cref="Snapshot"/>.
+    /// </summary>
     public async Task RefreshAsync()
     {
-        var (before, since) = (_snapshot, Stopwatch.GetTimestamp());
+        var before = _snapshot;
+        var since = Stopwatch.GetTimestamp();
         Wake();
         while (ReferenceEquals(_snapshot, before) && Stopwatch.GetElapsedTime(since) < HeartbeatInterval)
             await Task.Delay(SuspicionInterval).ConfigureAwait(false);
@@ -229,14 +237,16 @@ internal sealed class MembershipAgent : IAsyncDisposable
         catch (Exception cause)
         {
             _log.Failed(cause);
-            End(new NodeEnd(ExitCodes.Invariant, $"the node's own loop failed: {cause.Message}", Restarts: false));
+            End(
+                new NodeEnd(ExitCodes.Invariant, $"the node's membership loop failed: {cause.Message}", Restarts: false)
+            );
         }
     }
 
     /// <summary>Writes a heartbeat and acts on the table. Returns how long to wait before the next step.</summary>
     private async Task<TimeSpan> StepAsync()
     {
-        if (FollowsAkka && !_leaving && (_cluster.SelfMember.Status == MemberStatus.Down || _cluster.IsTerminated))
+        if (FollowsAkka && !_isLeaving && (_cluster.SelfMember.Status == MemberStatus.Down || _cluster.IsTerminated))
         {
             End(new NodeEnd(ExitCodes.Down, "Akka.Cluster has downed or removed it", Restarts: true));
             return TimeSpan.Zero;
@@ -251,10 +261,10 @@ internal sealed class MembershipAgent : IAsyncDisposable
                 await Table.RegisterAsync(Self).ConfigureAwait(false);
                 _isRegistered = true;
             }
-            var askedAt = Stopwatch.GetTimestamp();
+            var sentAt = Stopwatch.GetTimestamp();
             members = _cluster.State.Members;
             snapshot = await Table.HeartbeatAsync().ConfigureAwait(false);
-            ReadAt = askedAt;
+            ReadAt = sentAt;
             DetectLostCommits(snapshot);
             if (FollowsAkka && EndAccordingTo(snapshot) is not null)
                 return await RegisterAgainAsync().ConfigureAwait(false);
@@ -262,25 +272,23 @@ internal sealed class MembershipAgent : IAsyncDisposable
                 End(end);
             else if (!_ended.Task.IsCompleted)
                 snapshot = await DownOthersAsync(snapshot).ConfigureAwait(false);
-            StoreAnswered();
+            _outage.RecordSuccess();
         }
         catch (StoreUnavailableException failure)
         {
-            return StoreFailed(failure);
+            return OnStoreFailure(failure);
         }
         _snapshot = snapshot;
-        foreach (var old in _suspects.Where(s => Stopwatch.GetElapsedTime(s.Value) >= SuspicionMax))
-            _suspects.TryRemove(old);
+        _suspects.RemoveExpired();
         if (_ended.Task.IsCompleted)
             return HeartbeatInterval;
-        var waits = !FollowsAkka && _downer.DownMarked(snapshot, Now);
+        var isAnyInGracePeriod = !FollowsAkka && _downer.DownMarked(snapshot, Now);
         if (AdmitsOnlyRegistered && _joined.Task.IsCompleted)
             foreach (var unregistered in _downer.DownUnregistered(members, snapshot))
                 _log.Stranger(unregistered.ToString());
-        if (
-            !_leaving
-            && (!_joined.Task.IsCompleted || (FollowsAkka && snapshot.Find(Self.Id)?.State != IncarnationState.Up))
-        )
+        var mustJoin =
+            !_joined.Task.IsCompleted || (FollowsAkka && snapshot.Find(Self.Id)?.State != IncarnationState.Up);
+        if (!_isLeaving && mustJoin)
         {
             try
             {
@@ -288,16 +296,25 @@ internal sealed class MembershipAgent : IAsyncDisposable
             }
             catch (StoreUnavailableException failure)
             {
-                return StoreFailed(failure);
+                return OnStoreFailure(failure);
             }
         }
+        return NextInterval(snapshot, isAnyInGracePeriod);
+    }
+
+    /// <summary>
+    /// Returns the pause before the next step. It is shorter while another node may have to be downed.
+    /// </summary>
+    private TimeSpan NextInterval(MembershipSnapshot snapshot, bool isAnyInGracePeriod)
+    {
+        // In a larger cluster, each node checks a suspect less often.
+        if (_suspects.AnyIn(snapshot))
+            return SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5);
         // The waits of two sides differ by a second, so reading once a second would leave their order to chance.
-        waits |= snapshot.Members.Any(row =>
+        var isAnyFailing = snapshot.Members.Any(row =>
             _decider.Monitor.UnreachableFor(row) is not null || _decider.Monitor.SilentFor(row) > 2 * HeartbeatInterval
         );
-        return HasSuspects(snapshot) ? SuspicionInterval * Math.Clamp(snapshot.Members.Count() / 4, 1, 5)
-            : waits ? HeartbeatInterval / 4
-            : HeartbeatInterval;
+        return isAnyInGracePeriod || isAnyFailing ? HeartbeatInterval / 4 : HeartbeatInterval;
     }
 
     private async Task<TimeSpan> RegisterAgainAsync()
@@ -312,7 +329,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
     private static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
     /// <summary>
-    /// The database may have lost commits if it is another server than before, or lacks this incarnation's newest
+    /// Raises <see cref="StoreLostCommits"/> if the database has failed over, or lacks this incarnation's newest
     /// heartbeat.
     /// </summary>
     private void DetectLostCommits(MembershipSnapshot snapshot)
@@ -337,7 +354,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
             { State: IncarnationState.Up or IncarnationState.Bootstrapping } self
                 when self.Cluster != snapshot.Cluster => new NodeEnd(
                 ExitCodes.Down,
-                "another cluster has taken the place of its own",
+                "another cluster has replaced the one that it belonged to",
                 Restarts: true
             ),
             _ => null,
@@ -346,30 +363,44 @@ internal sealed class MembershipAgent : IAsyncDisposable
     /// <summary>Downs the nodes that the rules and the database allow, and returns the table after that.</summary>
     private async Task<MembershipSnapshot> DownOthersAsync(MembershipSnapshot snapshot)
     {
-        foreach (var expected in _expected.Where(_expected.TryRemove))
+        foreach (var expected in _expectedViaRelay.Where(_expectedViaRelay.TryRemove))
             _decider.Monitor.Expect(expected.Key);
-        var candidates = _decider.Decide(snapshot, IsReachable, IsSuspect, Now);
+        var candidates = _decider.Decide(snapshot, IsReachable, _suspects.Contains, Now);
         if (FollowsAkka)
             candidates = [.. candidates.Select(c => (c.Incarnation, AllowedByAkka(c.Incarnation, c.Reasons)))];
-        else if (_decider.StopReason is { } why && !_leaving)
-            End(new NodeEnd(ExitCodes.Down, why, Restarts: true));
+        else if (_decider.StopReason is { } stopReason && !_isLeaving)
+            End(new NodeEnd(ExitCodes.Down, stopReason, Restarts: true));
         if (!_joined.Task.IsCompleted && _joiner.SuspendsDowning(snapshot, _decider.Monitor, Now))
-            return NoteDowned(snapshot);
-        var changed = false;
+            return RecordDowned(snapshot);
         var self = snapshot.Find(Self.Id)!;
-        // A node that is not a member of Akka.Cluster reaches nobody, which says nothing about the others.
+        // A node that is not a member of Akka.Cluster reaches no other node, which says nothing about their health.
         if (
             self.State == IncarnationState.Up
             && _cluster.SelfMember.Status is not (MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting)
         )
-            return NoteDowned(snapshot);
+            return RecordDowned(snapshot);
+        if (!await DownInTableAsync(snapshot, candidates).ConfigureAwait(false))
+            return RecordDowned(snapshot);
+        return RecordDowned(await Table.HeartbeatAsync().ConfigureAwait(false));
+    }
+
+    /// <summary>
+    /// Tries to mark each candidate as down, with one reason after the other. Those that are only partitioned are
+    /// marked together. Returns whether any row has changed.
+    /// </summary>
+    private async Task<bool> DownInTableAsync(
+        MembershipSnapshot snapshot,
+        ImmutableArray<(Incarnation Incarnation, ImmutableArray<DownReason> Reasons)> candidates
+    )
+    {
+        var changed = false;
         var partitioned = new List<Incarnation>();
         foreach (var (incarnation, reasons) in candidates)
         {
             var isDown = false;
             // A leaving node still downs crashed and unresponsive nodes, because they would keep it from leaving.
             foreach (
-                var reason in reasons.Where(r => r != DownReason.Partitioned && !(_leaving && r == DownReason.Silent))
+                var reason in reasons.Where(r => r != DownReason.Partitioned && !(_isLeaving && r == DownReason.Silent))
             )
             {
                 isDown = await Table
@@ -378,7 +409,7 @@ internal sealed class MembershipAgent : IAsyncDisposable
                 if (isDown)
                     break;
             }
-            if (!isDown && !_leaving && reasons.Contains(DownReason.Partitioned))
+            if (!isDown && !_isLeaving && reasons.Contains(DownReason.Partitioned))
                 partitioned.Add(incarnation);
             changed |= isDown;
         }
@@ -386,16 +417,14 @@ internal sealed class MembershipAgent : IAsyncDisposable
             changed |= await Table
                 .DownPartitionedAsync(partitioned, _decider.Inputs(snapshot, partitioned[0], DownReason.Partitioned))
                 .ConfigureAwait(false);
-        if (!changed)
-            return NoteDowned(snapshot);
-        return NoteDowned(await Table.HeartbeatAsync().ConfigureAwait(false));
+        return changed;
     }
 
     private ImmutableArray<DownReason> AllowedByAkka(Incarnation incarnation, ImmutableArray<DownReason> reasons) =>
         ExistingClusterJoiner.Allowed(reasons, ExistingClusterJoiner.IsMember(_cluster, incarnation));
 
     /// <summary>Logs newly downed nodes. A crashed node cannot read its status, so it gets no grace period.</summary>
-    private MembershipSnapshot NoteDowned(MembershipSnapshot snapshot)
+    private MembershipSnapshot RecordDowned(MembershipSnapshot snapshot)
     {
         var newlyDown = snapshot.Incarnations.Where(row =>
             row.State == IncarnationState.Down && _snapshot.Find(row.Id) is { State: not IncarnationState.Down }
@@ -427,14 +456,9 @@ internal sealed class MembershipAgent : IAsyncDisposable
         {
             _joined.TrySetResult();
             var others = snapshot.Members.Where(other => other.Id != Self.Id).Select(other => other.Name);
-            _log.IsIn(
-                Self.Name,
-                string.Join(
-                    ", ",
-                    others.DefaultIfEmpty(FollowsAkka ? "no other member that runs ActorCluster" : "nobody else")
-                )
-            );
-            return TimeSpan.Zero; // The row has changed.
+            var ifAlone = FollowsAkka ? "no other member that runs ActorCluster" : "nobody else";
+            _log.IsIn(Self.Name, string.Join(", ", others.DefaultIfEmpty(ifAlone)));
+            return TimeSpan.Zero; // The row has changed, so it is read again at once.
         }
         if (outcome.WaitReason is { } reason)
             _log.Waits(reason);
@@ -442,55 +466,33 @@ internal sealed class MembershipAgent : IAsyncDisposable
     }
 
     /// <summary>
-    /// The result of this node's failure detector. An incarnation that is up in the table must be a member of
-    /// Akka.Cluster here. A member that is not up in the table yet is monitored too, because it would block all others.
+    /// Whether an incarnation is reachable according to this node's failure detector. An incarnation that is up in the
+    /// table but not a member of Akka.Cluster counts as unreachable. A member of Akka.Cluster that is not up in the
+    /// table yet is monitored too, because it would block all others.
     /// </summary>
-    public bool IsReachable(Incarnation incarnation) =>
-        incarnation.Id == Self.Id
-        || incarnation.State == IncarnationState.Down
-        || (
-            _cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress))
-                ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address))
-                : incarnation.State != IncarnationState.Up
-        );
-
-    private bool IsSuspect(Incarnation incarnation) =>
-        _suspects.TryGetValue(incarnation.Address, out var since) && Stopwatch.GetElapsedTime(since) < SuspicionMax;
-
-    private bool HasSuspects(MembershipSnapshot snapshot) =>
-        !_suspects.IsEmpty && snapshot.Incarnations.Any(row => row.State != IncarnationState.Down && IsSuspect(row));
-
-    private void StoreAnswered()
+    public bool IsReachable(Incarnation incarnation)
     {
-        if (_storeFault is null)
-            return;
-        _log.StoreBack(Stopwatch.GetElapsedTime(_storeUnavailableSince).TotalSeconds);
-        _storeFault = null;
+        if (incarnation.Id == Self.Id || incarnation.State == IncarnationState.Down)
+            return true;
+        var isAkkaMember = _cluster.State.Members.Any(m => incarnation.Is(m.UniqueAddress));
+        return isAkkaMember
+            ? _cluster.FailureDetector.IsAvailable(Address.Parse(incarnation.Address))
+            : incarnation.State != IncarnationState.Up;
     }
 
     /// <summary>
-    /// Returns when to retry. The first retry is prompt: if only the connection was lost, this incarnation's lock is
-    /// free until there is a new one.
+    /// Handles a failed database call, and returns the pause before the retry. The first retry is prompt: if only the
+    /// connection was lost, this incarnation's lock is free until there is a new connection.
     /// </summary>
-    private TimeSpan StoreFailed(StoreUnavailableException failure)
+    private TimeSpan OnStoreFailure(StoreUnavailableException failure)
     {
-        var isFirst = _storeFault is null;
-        if (isFirst)
-        {
-            _storeUnavailableSince = Stopwatch.GetTimestamp();
-            _storeReasons.Clear();
-        }
-        if (_storeReasons.IsNew(failure.Message))
-            _log.StoreAway(failure.Message);
-        _storeFault = failure.Message;
-        if (
-            _times.StoreOutageMax > TimeSpan.Zero
-            && Stopwatch.GetElapsedTime(_storeUnavailableSince) > _times.StoreOutageMax
-        )
+        var isFirst = _outage.RecordFailure(failure.Message);
+        if (_times.StoreOutageMax > TimeSpan.Zero && _outage.Duration > _times.StoreOutageMax)
             End(
                 new NodeEnd(
                     ExitCodes.StoreMissed,
-                    $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): {failure.Message}",
+                    $"the database has been unavailable for {_times.StoreOutageMax} (Cluster:Node:FrozenMax): "
+                        + $"{failure.Message}",
                     Restarts: false
                 )
             );

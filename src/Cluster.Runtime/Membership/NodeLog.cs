@@ -2,76 +2,117 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Log lines of a node, ids 1000 to 1099. The names of the methods are the names of the log events.</summary>
+/// <summary>The log lines of a node, with ids 1000 to 1099.</summary>
+/// <remarks>Log filters may match the event names, so those never change.</remarks>
 internal static partial class NodeLog
 {
-    [LoggerMessage(1001, LogLevel.Information, "Node {Name} starts on {Store}, links at {Address}")]
+    [LoggerMessage(
+        1001,
+        LogLevel.Information,
+        "Node {Name} starts on {Store}, links at {Address}",
+        EventName = "Starts"
+    )]
     public static partial void Starts(this ILogger log, string name, string store, string address);
 
-    [LoggerMessage(1002, LogLevel.Information, "Node {Name} has joined the cluster, with {Members}")]
+    [LoggerMessage(
+        1002,
+        LogLevel.Information,
+        "Node {Name} has joined the cluster, with {Members}",
+        EventName = "IsIn"
+    )]
     public static partial void IsIn(this ILogger log, string name, string members);
 
-    [LoggerMessage(1003, LogLevel.Warning, "The start waits: {Reason}")]
+    [LoggerMessage(1003, LogLevel.Warning, "The start waits: {Reason}", EventName = "Waits")]
     public static partial void Waits(this ILogger log, string reason);
 
-    [LoggerMessage(EventId = 1004, Message = "{Name} is down: {Reason}")]
+    [LoggerMessage(EventId = 1004, Message = "{Name} is down: {Reason}", EventName = "IsOut")]
     public static partial void IsOut(this ILogger log, LogLevel level, string name, string reason);
 
-    [LoggerMessage(1005, LogLevel.Warning, "The database is unavailable: {Reason}")]
+    [LoggerMessage(1005, LogLevel.Warning, "The database is unavailable: {Reason}", EventName = "StoreAway")]
     public static partial void StoreAway(this ILogger log, string reason);
 
-    [LoggerMessage(1006, LogLevel.Information, "The database is available again, after {Seconds:0.0} s")]
+    [LoggerMessage(
+        1006,
+        LogLevel.Information,
+        "The database is available again, after {Seconds:0.0} s",
+        EventName = "StoreBack"
+    )]
     public static partial void StoreBack(this ILogger log, double seconds);
 
-    [LoggerMessage(1007, LogLevel.Warning, "This node incarnation is ending: {Reason}")]
+    [LoggerMessage(1007, LogLevel.Warning, "This node incarnation is ending: {Reason}", EventName = "Ends")]
     public static partial void Ends(this ILogger log, string reason);
 
-    [LoggerMessage(1008, LogLevel.Critical, "{Reason}")]
+    [LoggerMessage(1008, LogLevel.Critical, "{Reason}", EventName = "Refused")]
     public static partial void Refused(this ILogger log, string reason);
 
-    [LoggerMessage(1009, LogLevel.Critical, "The node's own loop failed; the node ends")]
+    [LoggerMessage(
+        1009,
+        LogLevel.Critical,
+        "An internal loop of the node failed; the node stops",
+        EventName = "Failed"
+    )]
     public static partial void Failed(this ILogger log, Exception cause);
 
     [LoggerMessage(
         1010,
         LogLevel.Information,
-        "{Key} is a setting of the classic engine and has no effect here; you can remove it"
+        "{Key} is a setting of the classic engine and has no effect here; you can remove it",
+        EventName = "Ignored"
     )]
     public static partial void Ignored(this ILogger log, string key);
 
-    [LoggerMessage(1012, LogLevel.Warning, "The witness {Witness} does not count: {Answer}")]
+    [LoggerMessage(
+        1012,
+        LogLevel.Warning,
+        "The witness {Witness} does not count: {Answer}",
+        EventName = "WitnessMissed"
+    )]
     public static partial void WitnessMissed(this ILogger log, string witness, string answer);
 
-    [LoggerMessage(EventId = 1013, Message = "{Finding}")]
+    [LoggerMessage(EventId = 1013, Message = "{Finding}", EventName = "Found")]
     public static partial void Found(this ILogger log, LogLevel level, string finding);
 
     [LoggerMessage(
         1015,
         LogLevel.Warning,
-        "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which counts. Change that by: actorcluster settings set"
+        "{Key} is '{Here}' here, but '{Cluster}' in the cluster, which takes precedence. "
+            + "Change that with: actorcluster settings set",
+        EventName = "Differs"
     )]
     public static partial void Differs(this ILogger log, string key, string here, string cluster);
 
-    [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}")]
+    [LoggerMessage(1016, LogLevel.Information, "The imported {Key} becomes {Became}: {Why}", EventName = "Imported")]
     public static partial void Imported(this ILogger log, string key, string became, string why);
 
-    [LoggerMessage(1017, LogLevel.Error, "Work in the node's background has failed and is restarted")]
+    [LoggerMessage(
+        1017,
+        LogLevel.Error,
+        "A background loop of the node has failed and is restarted",
+        EventName = "DutyFailed"
+    )]
     public static partial void DutyFailed(this ILogger log, Exception cause);
 
-    [LoggerMessage(1014, LogLevel.Information, "The diagnostics could not run this time: {Reason}")]
+    [LoggerMessage(
+        1014,
+        LogLevel.Information,
+        "The diagnostics could not run this time: {Reason}",
+        EventName = "NotExamined"
+    )]
     public static partial void NotExamined(this ILogger log, string reason);
 
     [LoggerMessage(
         1018,
         LogLevel.Warning,
-        "The member at {Address} has no row in this node's database and is downed. Its Cluster:Store probably names a copy"
+        "The member at {Address} has no row in this node's database and is downed. "
+            + "Its Cluster:Store probably names a copy",
+        EventName = "Stranger"
     )]
     public static partial void Stranger(this ILogger log, string address);
 
     [LoggerMessage(
         1019,
         LogLevel.Warning,
-        "Writes to the database fail: {Reason}. Check its free disk space, and that it takes writes"
+        "Writes to the database fail: {Reason}. Check its free disk space, and that it accepts writes"
     )]
     public static partial void WritesFail(this ILogger log, string reason);
 
@@ -81,14 +122,15 @@ internal static partial class NodeLog
     [LoggerMessage(
         1060,
         LogLevel.Warning,
-        "The journal's sequence was behind its rows, as after a move by logical replication, and was raised to {Position}. Check other sequences too"
+        "The journal's sequence was behind its rows, as after a move by logical replication, "
+            + "and was raised to {Position}. Check other sequences too"
     )]
     public static partial void SequenceRaised(this ILogger log, long position);
 
     [LoggerMessage(
         1061,
         LogLevel.Warning,
-        "This node's findings cannot be stored, so actorcluster check lacks them: {Reason}"
+        "This node's findings cannot be stored, so actorcluster check does not show them: {Reason}"
     )]
     public static partial void FindingsNotStored(this ILogger log, string reason);
 
@@ -98,14 +140,20 @@ internal static partial class NodeLog
     [LoggerMessage(
         1021,
         LogLevel.Warning,
-        "The database may have lost commits, as after a fail-over. Rooms and clients read it again"
+        "The database may have lost commits, as after a fail-over. Rooms and clients read it again",
+        EventName = "WentBack"
     )]
     public static partial void WentBack(this ILogger log);
 
-    [LoggerMessage(1022, LogLevel.Warning, "{Warning}")]
+    [LoggerMessage(1022, LogLevel.Warning, "{Warning}", EventName = "Doubtful")]
     public static partial void Doubtful(this ILogger log, string warning);
 
-    [LoggerMessage(1023, LogLevel.Information, "Retention has removed {Events} events from {Rooms} rooms")]
+    [LoggerMessage(
+        1023,
+        LogLevel.Information,
+        "Retention has removed {Events} events from {Rooms} rooms",
+        EventName = "Expired"
+    )]
     public static partial void Expired(this ILogger log, long events, int rooms);
 
     [LoggerMessage(

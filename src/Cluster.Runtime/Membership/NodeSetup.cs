@@ -3,15 +3,20 @@ using Akka.Actor.Setup;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Lets the leases and the downing provider, which Akka.NET creates, find the node of their actor system.</summary>
+/// <summary>
+/// Lets the leases and the downing provider, which Akka.NET creates, find the node of their actor system.
+/// </summary>
 internal sealed class NodeSetup(NodeState node) : Setup
 {
     public NodeState Node { get; } = node;
 
-    /// <summary>Completed by our downing provider with its incarnation and the identity of its database, so that the node needs no second row.</summary>
+    /// <summary>
+    /// Completed by <c>StoreDowningProvider</c> with its incarnation and the identity of its database, so that the node
+    /// can share that incarnation and needs no second row.
+    /// </summary>
     public TaskCompletionSource<(MembershipAgent Membership, string Database)> OfDowningProvider { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Null for an actor system that uses only leases or downing.</summary>
+    /// <summary>Returns the actor system's setup; null for an actor system that uses only leases or downing.</summary>
     public static NodeSetup? Of(ActorSystem system) => system.Settings.Setup.Get<NodeSetup>().GetOrElse(null!);
 }

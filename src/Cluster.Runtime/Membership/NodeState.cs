@@ -8,10 +8,16 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>What the services of one node incarnation share: its database, its membership and how far its start has come. Thread-safe.</summary>
+/// <summary>
+/// The state that the services of one node incarnation share: its database, its membership and the progress of its
+/// start. Thread-safe.
+/// </summary>
 internal sealed class NodeState : INodeView
 {
-    /// <summary>In the application's own cluster, this capability marks the nodes with rooms or presence, which can read their messages.</summary>
+    /// <summary>
+    /// In a cluster that the application runs, this capability marks the nodes that have rooms or presence, and so can
+    /// read the messages of those features.
+    /// </summary>
     public const string Participant = "actorcluster:node";
 
     private volatile MembershipAgent? _membership;
@@ -36,12 +42,17 @@ internal sealed class NodeState : INodeView
 
     public string Name => Options.Node.Name;
 
-    /// <summary>True with <c>WithClusterNode</c>. False where the application runs the cluster: this node then downs nobody.</summary>
+    /// <summary>
+    /// True if ActorCluster runs the cluster (<c>WithClusterNode</c>). False if the application runs it; this node then
+    /// downs no member.
+    /// </summary>
     public bool OwnsCluster { get; }
 
     public StoreAddress Store { get; }
 
-    /// <summary>A connection for what operators ask and are told, so that no other work waits behind it.</summary>
+    /// <summary>
+    /// A connection for operators' queries and for the event log, so that no other work waits behind them.
+    /// </summary>
     public StoreLine AdminLine { get; }
 
     public EventWriter Events { get; }
@@ -51,19 +62,22 @@ internal sealed class NodeState : INodeView
     /// <inheritdoc cref="Hosting.NodeOptions.Clock" />
     public TimeProvider Clock => Options.Node.Clock;
 
-    /// <summary>Can be changed until the actor system starts.</summary>
+    /// <summary>The node's timeouts. They can be changed until the actor system starts.</summary>
     public NodeTimes Times { get; set; }
 
-    /// <summary>What this node announces in the membership table. Can be added to until the actor system starts.</summary>
+    /// <summary>
+    /// The features that this node announces in the membership table. Entries can be added until the actor system
+    /// starts.
+    /// </summary>
     public HashSet<string> Capabilities { get; } = [];
 
-    /// <summary>Null before the actor system runs.</summary>
+    /// <summary>The node's actor system; null before it runs.</summary>
     public ActorSystem? System { get; set; }
 
-    /// <summary>Null before the database is prepared.</summary>
+    /// <summary>Shows whether the database was copied or moved; null before the database is prepared.</summary>
     public StoreOrigin? Origin { get; set; }
 
-    /// <summary>Null until the node begins to join.</summary>
+    /// <summary>The agent that runs this node's incarnation; null until the node begins to join.</summary>
     public MembershipAgent? Membership
     {
         get => _membership;
@@ -77,21 +91,21 @@ internal sealed class NodeState : INodeView
         set => _end = value;
     }
 
-    /// <summary>What the start waits for; null for nothing.</summary>
+    /// <summary>What the start waits for; null if it does not wait.</summary>
     public string? WaitsFor
     {
         get => _waitsFor ?? _membership?.WaitsFor;
         set => _waitsFor = value;
     }
 
-    /// <summary>The readiness probe has passed.</summary>
+    /// <summary>Whether the readiness probe has passed.</summary>
     public bool IsReady
     {
         get => _isReady;
         set => _isReady = value;
     }
 
-    /// <summary>The node was told to stop, or its incarnation has ended.</summary>
+    /// <summary>Whether the node was asked to stop, or its incarnation has ended.</summary>
     public bool IsStopping
     {
         get => _isStopping;
@@ -100,16 +114,22 @@ internal sealed class NodeState : INodeView
 
     public MembershipSnapshot Snapshot => _membership?.Snapshot ?? MembershipSnapshot.Empty;
 
-    public HostState State =>
-        _end is not null || _isStopping || !_isReady || _membership is not { } membership ? HostState.NotServing
-        : membership.StoreFault is null ? HostState.Serving
-        : HostState.StoreUnavailable;
+    public HostState State
+    {
+        get
+        {
+            if (_end is not null || _isStopping || !_isReady || _membership is not { } membership)
+                return HostState.NotServing;
+            return membership.StoreFault is null ? HostState.Serving : HostState.StoreUnavailable;
+        }
+    }
 
     public string? StoreFault => _membership?.StoreFault;
 
     public string? NotStarted =>
         System is null
-            ? "The node has not started: it starts with the host, not with Build(). Make this call in a hosted service that is added after AddAkka."
+            ? "The node has not started: it starts with the host, not with Build(). "
+                + "Make this call in a hosted service that is added after AddAkka."
             : null;
 
     public ImmutableArray<ChatNode> Nodes
@@ -119,12 +139,10 @@ internal sealed class NodeState : INodeView
             if (System is null || _membership is null)
                 return [];
             var rows = Participants.ToList();
+            var upMembers = Cluster.Get(System).State.Members.Where(m => m.Status == MemberStatus.Up);
             return
             [
-                .. from member in Cluster
-                    .Get(System)
-                    .State.Members.Where(m => m.Status == MemberStatus.Up)
-                    .Order(Member.AgeOrdering)
+                .. from member in upMembers.Order(Member.AgeOrdering)
                 let row = rows.Find(incarnation => incarnation.Is(member.UniqueAddress))
                 where row is not null
                 select new ChatNode(row.Name, row.Mode == NodeMode.BackEnd ? "" : row.Url, row.Description)
@@ -149,14 +167,18 @@ internal sealed class NodeState : INodeView
             .FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))
             ?.Name;
 
-    /// <summary>The address of an incarnation's actor system; null if it is no member any more, or not known yet.</summary>
+    /// <summary>
+    /// Returns the address of an incarnation's actor system; null if it is no longer a member, or not known yet.
+    /// </summary>
     public string? AddressOf(long incarnationId) =>
         Snapshot.Find(incarnationId) is { State: IncarnationState.Up } known ? known.Address : null;
 
     /// <summary>Whether a member is reachable according to this node's failure detector.</summary>
     public bool CanReach(Incarnation incarnation) =>
-        incarnation.State == IncarnationState.Up && _membership is { } own && own.IsReachable(incarnation);
+        incarnation.State == IncarnationState.Up
+        && _membership is { } membership
+        && membership.IsReachable(incarnation);
 
-    /// <summary>The row with which this node registers.</summary>
+    /// <summary>Creates the row with which this node registers in the membership table.</summary>
     public Incarnation NewRow(Cluster cluster) => Incarnation.Of(cluster, Name).With(Options, Capabilities);
 }

@@ -5,6 +5,7 @@ namespace ActorCluster.Membership;
 /// <summary>How long a node waits before it considers others failed. Tests shorten these times.</summary>
 internal sealed record NodeTimes
 {
+    /// <summary>The times for the default options on SQLite.</summary>
     public static readonly NodeTimes Default = Of(new DowningOptions(), isPostgres: false);
 
     /// <summary>
@@ -19,7 +20,7 @@ internal sealed record NodeTimes
     public TimeSpan CrashCheckAfter { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// After this time without a heartbeat, a starting node checks the lock of a node that does not answer. On
+    /// After this time without a heartbeat, a starting node checks the lock of a node that does not reply. On
     /// PostgreSQL, a running node may be without its lock for a moment.
     /// </summary>
     public TimeSpan SuspectCheckAfter { get; init; }
@@ -47,7 +48,7 @@ internal sealed record NodeTimes
     /// <summary>How often a node checks its file stores, and the files that it has found lost.</summary>
     public TimeSpan FileStoreInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>A background task that has failed for this time is a finding.</summary>
+    /// <summary>A background task that has been failing for this time is reported by the diagnostics.</summary>
     public TimeSpan TaskFailureLasts { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>A node that takes longer to bootstrap a cluster is downed.</summary>

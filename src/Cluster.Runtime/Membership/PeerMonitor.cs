@@ -13,11 +13,11 @@ internal sealed class PeerMonitor
     public static readonly TimeSpan GapMax = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<long, Observation> _observed = [];
-    private TimeSpan _last;
+    private TimeSpan _lastObservedAt;
     private TimeSpan _recoveredAt = TimeSpan.MinValue / 2;
 
     /// <summary>The time since an unreachable incarnation last became reachable again.</summary>
-    public TimeSpan SinceLastRecovery => _last - _recoveredAt;
+    public TimeSpan SinceLastRecovery => _lastObservedAt - _recoveredAt;
 
     /// <summary>Records a snapshot that was just read.</summary>
     /// <param name="snapshot">The membership table.</param>
@@ -25,60 +25,68 @@ internal sealed class PeerMonitor
     /// <param name="now">Elapsed time.</param>
     public void Observe(MembershipSnapshot snapshot, Func<Incarnation, bool> isReachable, TimeSpan now)
     {
-        if (now - _last > GapMax)
+        if (now - _lastObservedAt > GapMax)
             _observed.Clear();
-        _last = now;
-        foreach (var gone in _observed.Keys.Except(snapshot.Incarnations.Select(row => row.Id)).ToList())
-            _observed.Remove(gone);
+        _lastObservedAt = now;
+        foreach (var removedId in _observed.Keys.Except(snapshot.Incarnations.Select(row => row.Id)).ToList())
+            _observed.Remove(removedId);
         foreach (var incarnation in snapshot.Incarnations)
         {
-            if (!_observed.TryGetValue(incarnation.Id, out var seen))
-                seen = new Observation(incarnation.Heartbeat, incarnation.State, now, now, null);
+            if (!_observed.TryGetValue(incarnation.Id, out var observation))
+                observation = new Observation(incarnation.Heartbeat, incarnation.State, now, now, null);
             var reachable = isReachable(incarnation);
-            if (reachable && seen.UnreachableAt is not null)
+            if (reachable && observation.UnreachableAt is not null)
                 _recoveredAt = now;
             _observed[incarnation.Id] = new Observation(
                 incarnation.Heartbeat,
                 incarnation.State,
-                incarnation.Heartbeat == seen.Heartbeat ? seen.HeartbeatAt : now,
-                incarnation.State == seen.State ? seen.StateAt : now,
-                reachable ? null : seen.UnreachableAt ?? now,
-                !reachable && seen.IsExpected,
-                seen.HasHeartbeat || incarnation.Heartbeat != seen.Heartbeat
+                HeartbeatAt: incarnation.Heartbeat == observation.Heartbeat ? observation.HeartbeatAt : now,
+                StateAt: incarnation.State == observation.State ? observation.StateAt : now,
+                UnreachableAt: reachable ? null : observation.UnreachableAt ?? now,
+                IsExpected: !reachable && observation.IsExpected,
+                HasHeartbeat: observation.HasHeartbeat || incarnation.Heartbeat != observation.Heartbeat
             );
         }
     }
 
     /// <summary>
     /// Restarts the time for which an incarnation has been unreachable, because a relayed connection to it was found.
-    /// This works only once until it is reachable, so that relays which deliver nothing cannot postpone downing
+    /// This works only once until it is reachable, so that relayed links which deliver nothing cannot postpone downing
     /// forever.
     /// </summary>
     public void Expect(long incarnationId)
     {
         if (
-            _observed.TryGetValue(incarnationId, out var seen) && seen is { UnreachableAt: not null, IsExpected: false }
+            _observed.TryGetValue(incarnationId, out var observation)
+            && observation is { UnreachableAt: not null, IsExpected: false }
         )
-            _observed[incarnationId] = seen with { UnreachableAt = _last, IsExpected = true };
+            _observed[incarnationId] = observation with { UnreachableAt = _lastObservedAt, IsExpected = true };
     }
 
     /// <summary>
-    /// Whether its heartbeat has changed while this node watched, which proves that it writes to this database.
+    /// Whether the incarnation's heartbeat has changed while this node observed it, which proves that it writes to this
+    /// database.
     /// </summary>
     public bool HasHeartbeat(Incarnation incarnation) =>
-        _observed.TryGetValue(incarnation.Id, out var seen) && seen.HasHeartbeat;
+        _observed.TryGetValue(incarnation.Id, out var observation) && observation.HasHeartbeat;
 
-    /// <summary>The time since its heartbeat last changed.</summary>
+    /// <summary>Returns the time since the incarnation's heartbeat last changed.</summary>
     public TimeSpan SilentFor(Incarnation incarnation) =>
-        _observed.TryGetValue(incarnation.Id, out var seen) ? _last - seen.HeartbeatAt : TimeSpan.Zero;
+        _observed.TryGetValue(incarnation.Id, out var observation)
+            ? _lastObservedAt - observation.HeartbeatAt
+            : TimeSpan.Zero;
 
-    /// <summary>The time since it entered its current state.</summary>
+    /// <summary>Returns the time since the incarnation entered its current state.</summary>
     public TimeSpan InStateFor(Incarnation incarnation) =>
-        _observed.TryGetValue(incarnation.Id, out var seen) ? _last - seen.StateAt : TimeSpan.Zero;
+        _observed.TryGetValue(incarnation.Id, out var observation)
+            ? _lastObservedAt - observation.StateAt
+            : TimeSpan.Zero;
 
-    /// <summary>The time since it became unreachable; null while it is reachable.</summary>
+    /// <summary>Returns the time since the incarnation became unreachable; null while it is reachable.</summary>
     public TimeSpan? UnreachableFor(Incarnation incarnation) =>
-        _observed.TryGetValue(incarnation.Id, out var seen) && seen.UnreachableAt is { } since ? _last - since : null;
+        _observed.TryGetValue(incarnation.Id, out var observation) && observation.UnreachableAt is { } since
+            ? _lastObservedAt - since
+            : null;
 
     private readonly record struct Observation(
         long Heartbeat,

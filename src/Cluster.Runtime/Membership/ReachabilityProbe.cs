@@ -5,76 +5,80 @@ using Akka.Remote;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Checks that the actor systems of the members answer this node, before it joins them.</summary>
+/// <summary>Checks that the actor systems of the members reply to this node, before it joins them.</summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class ReachabilityProbe(ActorSystem system)
 {
-    private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Answers expire, because a link may fail while this node waits for another member.</summary>
-    private static readonly TimeSpan AnswerValidFor = TimeSpan.FromSeconds(3);
+    /// <summary>Replies expire, because a link may fail while this node waits for another member.</summary>
+    private static readonly TimeSpan ReplyValidFor = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// After a network partition, a connection may exchange heartbeats while nobody reads its messages. Akka.Remote
-    /// never closes it.
+    /// After this time without a reply, the connection is closed. After a network partition, a connection may exchange
+    /// heartbeats while no actor reads its messages, and Akka.Remote never closes it.
     /// </summary>
-    private static readonly TimeSpan ReconnectsAfter = 3 * AnswersWithin;
+    private static readonly TimeSpan ReconnectsAfter = 3 * ReplyTimeout;
 
     /// <summary>
     /// On an overloaded machine a handshake takes longer, and each new one adds load, so the wait doubles this many
     /// times.
     /// </summary>
-    private const int DoubledMax = 2;
+    private const int DoublingsMax = 2;
 
-    private readonly Dictionary<long, (long Since, int Dialled)> _missed = [];
-    private readonly Dictionary<long, (Task Answer, long AskedAt)> _asked = [];
-    private readonly ConcurrentDictionary<long, long> _answered = new();
+    private readonly Dictionary<long, (long Since, int Doublings)> _unanswered = [];
+    private readonly Dictionary<long, (Task Reply, long SentAt)> _probes = [];
+    private readonly ConcurrentDictionary<long, long> _repliedAt = new();
 
     /// <summary>
-    /// True if the member has answered recently. It is asked again before its answer expires, so that all answers can
-    /// be valid at the same moment.
+    /// Returns true if the member has replied recently. It is probed again before its reply expires, so that the
+    /// replies of all members can be valid at the same moment.
     /// </summary>
     public bool IsReachable(Incarnation incarnation)
     {
-        var has = _answered.TryGetValue(incarnation.Id, out var at) && Stopwatch.GetElapsedTime(at) < AnswerValidFor;
-        if (has)
-        {
-            _missed.Remove(incarnation.Id);
-        }
-        else if (
-            !_missed.TryAdd(incarnation.Id, (Stopwatch.GetTimestamp(), 0))
-            && _missed[incarnation.Id] is var (since, dialled)
-            && Stopwatch.GetElapsedTime(since) > ReconnectsAfter * (1 << dialled)
-        )
-        {
-            _missed[incarnation.Id] = (Stopwatch.GetTimestamp(), Math.Min(dialled + 1, DoubledMax));
-            // Without a UID, this only closes the connection.
-            ((IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider).Quarantine(
-                Address.Parse(incarnation.Address),
-                uid: null
-            );
-        }
+        var hasRecentReply =
+            _repliedAt.TryGetValue(incarnation.Id, out var at) && Stopwatch.GetElapsedTime(at) < ReplyValidFor;
+        if (hasRecentReply)
+            _unanswered.Remove(incarnation.Id);
+        else
+            ReconnectIfOverdue(incarnation);
         if (
-            !_asked.TryGetValue(incarnation.Id, out var asked)
-            || (asked.Answer.IsCompleted && (!has || Stopwatch.GetElapsedTime(asked.AskedAt) > AnswerValidFor / 3))
+            !_probes.TryGetValue(incarnation.Id, out var probe)
+            || (
+                probe.Reply.IsCompleted
+                && (!hasRecentReply || Stopwatch.GetElapsedTime(probe.SentAt) > ReplyValidFor / 3)
+            )
         )
-            _asked[incarnation.Id] = (AskAsync(incarnation), Stopwatch.GetTimestamp());
-        return has;
+            _probes[incarnation.Id] = (ProbeAsync(incarnation), Stopwatch.GetTimestamp());
+        return hasRecentReply;
     }
 
-    private async Task AskAsync(Incarnation incarnation)
+    private void ReconnectIfOverdue(Incarnation incarnation)
+    {
+        if (_unanswered.TryAdd(incarnation.Id, (Stopwatch.GetTimestamp(), 0)))
+            return;
+        var (since, doublings) = _unanswered[incarnation.Id];
+        if (Stopwatch.GetElapsedTime(since) <= ReconnectsAfter * (1 << doublings))
+            return;
+        _unanswered[incarnation.Id] = (Stopwatch.GetTimestamp(), Math.Min(doublings + 1, DoublingsMax));
+        var remoting = (IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider;
+        // Without a UID, a quarantine only closes the connection.
+        remoting.Quarantine(Address.Parse(incarnation.Address), uid: null);
+    }
+
+    private async Task ProbeAsync(Incarnation incarnation)
     {
         try
         {
             await system
                 .ActorSelection($"{incarnation.Address}/system/cluster")
-                .ResolveOne(AnswersWithin)
+                .ResolveOne(ReplyTimeout)
                 .ConfigureAwait(false);
-            _answered[incarnation.Id] = Stopwatch.GetTimestamp();
+            _repliedAt[incarnation.Id] = Stopwatch.GetTimestamp();
         }
         catch (Exception cause) when (cause is ActorNotFoundException or TaskCanceledException or AskTimeoutException)
         {
-            _answered.TryRemove(incarnation.Id, out _);
+            _repliedAt.TryRemove(incarnation.Id, out _);
         }
     }
 }

@@ -2,24 +2,30 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>A database's identity as its nodes have it. The tool may reach a SQLite file by another path, as beside a container.</summary>
-/// <param name="Identity">That of the running nodes, or else this process's own.</param>
-/// <param name="IsCertain">False for a SQLite file that no node has served by this path: it is a copy, or nodes have another.</param>
+/// <summary>
+/// A database's identity as its running nodes know it. It can differ from this process's view, because the command-line
+/// tool may reach a SQLite file by another path, for example from outside a container.
+/// </summary>
+/// <param name="Identity">The identity that the running nodes use, or else the one that this process sees.</param>
+/// <param name="IsCertain">
+/// False for a SQLite file that no node has used under this path. It may be a copy, or the nodes may use another path.
+/// </param>
 internal sealed record ServedPlace(string Identity, bool IsCertain)
 {
     public static async Task<ServedPlace> ReadAsync(StoreSession db, StoreAddress store)
     {
         if (store.IsPostgres || !await Migrations.ExistsAsync(db, store, StoreOrigin.Table).ConfigureAwait(false))
             return new(await store.Engine.IdentityAsync(db, store).ConfigureAwait(false), IsCertain: true);
-        var (here, before) = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
-        if (before is null || before == here)
-            return new(here, IsCertain: before is not null);
+        var (current, recorded) = await StoreOrigin.ReadAsync(db, store).ConfigureAwait(false);
+        if (recorded is null || recorded == current)
+            return new(current, IsCertain: recorded is not null);
 
-        // The locks lie beside the file, and a copy of them is not locked.
+        // The nodes' lock files are beside the database, and copies of them are not locked. So a held lock proves that
+        // running nodes use this very file. The state 'In' means that a node is up.
         var members = await db.ReadAsync(row => row.GetInt64(0), "SELECT id FROM ac_life WHERE state = 'In'")
             .ConfigureAwait(false);
         return members.Exists(id => SqliteMembershipTable.IsLocked(store, id))
-            ? new(before, IsCertain: true)
-            : new(here, IsCertain: false);
+            ? new(recorded, IsCertain: true)
+            : new(current, IsCertain: false);
     }
 }

@@ -5,7 +5,10 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Writes a node's log lines to an actor system that has no host.</summary>
+/// <summary>
+/// Adapts <see cref="ILogger"/> to Akka's log, for an actor system without a .NET host. Setting keys in the messages
+/// are rewritten to their HOCON names.
+/// </summary>
 internal sealed class AkkaLogger(ILoggingAdapter log) : ILogger
 {
     public IDisposable? BeginScope<TState>(TState state)

@@ -5,7 +5,8 @@ using Akka.Cluster;
 namespace ActorCluster.Standalone;
 
 /// <summary>
-/// Records in the membership table that a node has joined by its own means, unless another cluster uses the table.
+/// The joiner of <see cref="StoreDowningProvider"/>. The node joins Akka.Cluster by its own means, and this class
+/// records that in the membership table, unless another cluster uses the table.
 /// </summary>
 internal sealed class StandaloneJoiner(
     Cluster cluster,
@@ -15,7 +16,7 @@ internal sealed class StandaloneJoiner(
     NodeTimes times
 ) : IJoiner
 {
-    private TimeSpan? _missesSince;
+    private TimeSpan? _unreachableSince;
 
     public string? WaitsFor => null;
 
@@ -32,20 +33,22 @@ internal sealed class StandaloneJoiner(
             }
             if (snapshot.Members.FirstOrDefault(row => monitor.UnreachableFor(row) is not null) is { } other)
             {
-                // A member that has ended would have been downed within this time.
-                _missesSince ??= now;
-                return now - _missesSince < times.SilentAfter + times.UnresponsiveAfter
+                // A member that has ended is downed within this time. One that is still up belongs to another cluster.
+                _unreachableSince ??= now;
+                return now - _unreachableSince < times.SilentAfter + times.UnresponsiveAfter
                     ? default
-                    : Ends(
+                    : EndWith(
                         ExitCodes.Down,
-                        $"{other.Name} is a member according to the database but is unreachable from here: there is another cluster"
+                        $"{other.Name} is a member according to the database but is unreachable from here: "
+                            + "there is another cluster"
                     );
             }
             if (settings.DifferenceTo(snapshot.Settings) is { } difference)
-                return Ends(ExitCodes.Refused, difference);
+                return EndWith(ExitCodes.Refused, difference);
         }
         return new JoinOutcome(IsMember: await table.EnterAsync(snapshot.Cluster, "").ConfigureAwait(false));
     }
 
-    private static JoinOutcome Ends(int code, string why) => new(End: new NodeEnd(code, why, Restarts: false));
+    private static JoinOutcome EndWith(int exitCode, string reason) =>
+        new(End: new NodeEnd(exitCode, reason, Restarts: false));
 }

@@ -11,25 +11,25 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 namespace ActorCluster.Standalone;
 
 /// <summary>
-/// Gives a member of a plain Akka.NET cluster an incarnation in the membership table, and stops the member when that
-/// ends.
+/// The downing actor of <see cref="StoreDowningProvider"/>. It gives a member of a plain Akka.NET cluster an
+/// incarnation in the membership table, and stops the member when that incarnation ends.
 /// </summary>
 internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, DowningRules rules) : UntypedActor
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan GuardInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;
     private readonly AkkaLogger _log = new(Context.GetLogger());
     private readonly NodeTimes _times = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0);
-    private readonly Dictionary<UniqueAddress, long> _unregistered = [];
+    private readonly Dictionary<UniqueAddress, long> _unregisteredSince = [];
     private readonly HashSet<string> _logged = [];
     private volatile MembershipAgent? _membership;
 
     protected override void PreStart()
     {
-        Action<Address> suspect = address => _membership?.Suspect(address),
-            quarantinedBy = by => _membership?.QuarantinedBy(by);
+        Action<Address> suspect = address => _membership?.Suspect(address);
+        Action<Address> quarantinedBy = by => _membership?.QuarantinedBy(by);
         Context.ActorOf(Props.Create(() => new ConnectionFailureListener(suspect, quarantinedBy)), "crash-evidence");
         _ = Task.Run(() => SuperviseAsync(RunAsync));
         _ = Task.Run(() => SuperviseAsync(GuardAsync));
@@ -39,12 +39,16 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
 
     protected override void OnReceive(object message) => Unhandled(message);
 
-    /// <summary>Without either loop, nothing would stop this member after the others have downed it.</summary>
+    /// <summary>
+    /// Runs one of the two loops, and stops this member if the loop fails. Otherwise nothing would stop the member
+    /// after the others have downed it.
+    /// </summary>
     private async Task SuperviseAsync(Func<Task> loop)
     {
         try
         {
-            // This actor can start while the cluster's constructor still runs, and its State throws. Get waits for that.
+            // This actor can start while the constructor of Cluster still runs, when its State would throw. Cluster.Get
+            // waits for the constructor.
             Cluster.Get(_system);
             await loop().ConfigureAwait(false);
         }
@@ -96,10 +100,9 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
             );
             membership.Start();
             setup?.OfDowningProvider.SetResult((membership, identity.Value));
-            if (
-                await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token)).ConfigureAwait(false)
-                == membership.Ended
-            )
+            var first = await Task.WhenAny(membership.Ended, Task.Delay(Timeout.Infinite, _stop.Token))
+                .ConfigureAwait(false);
+            if (first == membership.Ended)
                 Stop();
         }
         catch (ClusterStartException rejection)
@@ -110,17 +113,20 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
         catch (OperationCanceledException)
         {
-            // The actor system has terminated before the database answered.
+            // The actor system has terminated before the database became available.
         }
     }
 
-    /// <summary>Runs beside the agent's loop, which may hang in a call to the database.</summary>
+    /// <summary>
+    /// Stops this member if it loses both the database and another member. It runs apart from the loop of
+    /// <see cref="MembershipAgent"/>, which may hang in a call to the database.
+    /// </summary>
     private async Task GuardAsync()
     {
         for (
             var started = Stopwatch.GetTimestamp();
             !_stop.IsCancellationRequested;
-            await Task.Delay(Tick).ConfigureAwait(false)
+            await Task.Delay(GuardInterval).ConfigureAwait(false)
         )
         {
             var unreachable = cluster
@@ -149,30 +155,29 @@ internal sealed class StoreDowning(Cluster cluster, StandaloneOptions options, D
         }
     }
 
-    /// <summary>A plain system runs no diagnostics.</summary>
+    /// <summary>Logs each warning about the settings once, because a plain actor system runs no diagnostics.</summary>
     private void WarnOfSettings(List<Incarnation> members)
     {
-        foreach (
-            var danger in SettingsChecks
-                .OfDowning(options.Downing, rules.Resolver, members)
-                .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count))
-        )
-            if (danger is not null && _logged.Add(danger))
-                _log.Found(LogLevel.Warning, danger);
+        var warnings = SettingsChecks
+            .OfDowning(options.Downing, rules.Resolver, members)
+            .Append(SettingsChecks.OfWatching(cluster.Settings.MonitoredByNrOfMembers, members.Count));
+        foreach (var warning in warnings)
+            if (warning is not null && _logged.Add(warning))
+                _log.Found(LogLevel.Warning, warning);
     }
 
     /// <summary>
-    /// A member that failed before it had a row cannot be downed in the table, and would keep all others from joining
-    /// and leaving.
+    /// Downs members that stay unreachable and have no row. A member that failed before it had a row cannot be downed
+    /// in the table, and would keep all others from joining and leaving.
     /// </summary>
     private void DownUnregistered(List<UniqueAddress> unreachable)
     {
-        foreach (var back in _unregistered.Keys.Except(unreachable).ToList())
-            _unregistered.Remove(back);
+        foreach (var recovered in _unregisteredSince.Keys.Except(unreachable).ToList())
+            _unregisteredSince.Remove(recovered);
         foreach (var member in unreachable)
             if (
-                !_unregistered.TryAdd(member, Stopwatch.GetTimestamp())
-                && Stopwatch.GetElapsedTime(_unregistered[member]) >= 2 * _times.SilentAfter
+                !_unregisteredSince.TryAdd(member, Stopwatch.GetTimestamp())
+                && Stopwatch.GetElapsedTime(_unregisteredSince[member]) >= 2 * _times.SilentAfter
             )
                 cluster.Down(member.Address);
     }

@@ -6,7 +6,9 @@ using Akka.Configuration;
 
 namespace ActorCluster.Standalone;
 
-/// <summary>Lets a database decide which members are downed, in any Akka.NET cluster and with any discovery method.</summary>
+/// <summary>
+/// Lets a database decide which members are downed, in any Akka.NET cluster and with any discovery method.
+/// </summary>
 /// <remarks>
 /// Name it as <c>akka.cluster.downing-provider-class</c>, and the database as <c>actorcluster.store.sqlite</c> or
 /// <c>.postgres</c>.
@@ -14,7 +16,9 @@ namespace ActorCluster.Standalone;
 public sealed class StoreDowningProvider : IDowningProvider
 {
     /// <summary>Called by Akka.Cluster.</summary>
-    /// <exception cref="ConfigurationException">Settings cannot be; one line for each.</exception>
+    /// <exception cref="ConfigurationException">
+    /// Settings are invalid. The message has one line for each error.
+    /// </exception>
     public StoreDowningProvider(ActorSystem system, Cluster cluster)
     {
         ArgumentNullException.ThrowIfNull(system);
@@ -22,7 +26,9 @@ public sealed class StoreDowningProvider : IDowningProvider
         var options = StandaloneOptions.Of(config, NodeSetup.Of(system)?.Node.Options.Store);
         var rules = DowningRules.Of(
             options.Downing,
-            config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } own ? Make(own) : null
+            config.GetString("actorcluster.resolver-class", "") is { Length: > 0 } resolverClass
+                ? CreateResolver(resolverClass)
+                : null
         );
         DownRemovalMargin = config.GetTimeSpan("actorcluster.down-removal-margin", MarginFor(config, options));
         DowningActorProps = Props.Create(() => new StoreDowning(cluster, options, rules));
@@ -33,7 +39,8 @@ public sealed class StoreDowningProvider : IDowningProvider
     /// <c>actorcluster.down-removal-margin</c>.
     /// </summary>
     /// <remarks>
-    /// It is 3 s with the default settings of Akka's failure detector, and grows by as much as the detector's tolerance does.
+    /// It is 3 s with the default settings of Akka's failure detector, and grows by as much as the detector's tolerance
+    /// does.
     /// </remarks>
     public TimeSpan DownRemovalMargin { get; }
 
@@ -41,21 +48,25 @@ public sealed class StoreDowningProvider : IDowningProvider
     public Props DowningActorProps { get; }
 
     /// <summary>
-    /// A node stops once it has lost both the database and a member, and may have been downed long before. Its removal
-    /// takes a second of that time.
+    /// Computes the default margin. A node stops once it has detected the loss of both the database and a member, and
+    /// may have been downed long before. Its removal from the cluster takes a second of that time.
     /// </summary>
     private static TimeSpan MarginFor(Config config, StandaloneOptions options)
     {
         var detector = config.GetConfig("akka.cluster.failure-detector");
-        var missesLinks =
+        var linkLossDetectedAfter =
             detector.GetTimeSpan("heartbeat-interval") + detector.GetTimeSpan("acceptable-heartbeat-pause");
-        var missesStore = NodeTimes.Of(options.Downing, options.Store.Postgres.Length > 0).UnresponsiveAfter;
-        return (missesLinks > missesStore ? missesLinks : missesStore) - TimeSpan.FromSeconds(1);
+        var databaseLossDetectedAfter = NodeTimes
+            .Of(options.Downing, options.Store.Postgres.Length > 0)
+            .UnresponsiveAfter;
+        return (linkLossDetectedAfter > databaseLossDetectedAfter ? linkLossDetectedAfter : databaseLossDetectedAfter)
+            - TimeSpan.FromSeconds(1);
     }
 
-    private static ISplitBrainResolver Make(string name) =>
+    private static ISplitBrainResolver CreateResolver(string name) =>
         Type.GetType(name)?.GetConstructor([])?.Invoke(null) as ISplitBrainResolver
         ?? throw new ConfigurationException(
-            $"actorcluster.resolver-class is '{name}'; give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} whose constructor takes nothing."
+            $"actorcluster.resolver-class is '{name}'; "
+                + $"give 'Type, Assembly' of an {nameof(ISplitBrainResolver)} with a parameterless constructor."
         );
 }

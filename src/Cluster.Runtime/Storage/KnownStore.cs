@@ -3,9 +3,12 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Which store a node has used, kept in its data folder: a slip in the settings must not begin an empty history beside the real one.</summary>
-/// <param name="data">The data folder; nodes of one store may share it.</param>
-/// <param name="store">Where this start finds its store.</param>
+/// <summary>
+/// Records in the node's data folder which database the node has used, so that a mistake in the settings cannot start
+/// an empty history beside the real one.
+/// </summary>
+/// <param name="data">The path of the data folder. Nodes that use the same database may share it.</param>
+/// <param name="store">The database that is configured for this start.</param>
 internal sealed class KnownStore(string data, StoreAddress store)
 {
     private const int DiskFull = 28;
@@ -13,58 +16,67 @@ internal sealed class KnownStore(string data, StoreAddress store)
 
     private readonly string _path = Path.Combine(data, "store");
 
-    /// <summary>Statements that give a store an id for as long as it lives, whatever becomes of its cluster.</summary>
+    /// <summary>
+    /// Returns the statements that give a database a permanent id, which outlasts the clusters that run on it.
+    /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-            $"CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(
+                    one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)
+                """,
             $"INSERT INTO {store.Table("ac_store")} VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
         ];
 
-    /// <summary>Looks whether this is the store of the last start.</summary>
-    /// <exception cref="ClusterStartException">It is another one, or the folder cannot be used.</exception>
+    /// <summary>Checks that the database with this id is the one that the node used at its last start.</summary>
+    /// <exception cref="ClusterStartException">It is another database, or the data folder cannot be used.</exception>
     public void Check(string id)
     {
-        if (Read() is not { } known || known.StartsWith(id, StringComparison.Ordinal))
+        if (Read() is not { } recorded || recorded.StartsWith(id, StringComparison.Ordinal))
             return;
-        var (now, before) = (
-            StoreLocation.Describe(store),
-            known[(known.IndexOf(' ', StringComparison.Ordinal) + 1)..]
-        );
-        var fault =
-            now == before
-                ? $"{now} is not the database that this node has used before: that one was deleted or replaced. Restore it, or correct Cluster:Store"
-                : $"{now} is not the database that this node has used before ({before}). Correct Cluster:Store";
+        var currentLocation = StoreLocation.Describe(store);
+        var previousLocation = recorded[(recorded.IndexOf(' ', StringComparison.Ordinal) + 1)..];
+        var problem =
+            currentLocation == previousLocation
+                ? $"{currentLocation} is not the database that this node has used before: "
+                    + "that one was deleted or replaced. Restore it, or correct Cluster:Store"
+                : $"{currentLocation} is not the database that this node has used before ({previousLocation}). "
+                    + "Correct Cluster:Store";
         throw new ClusterStartException(
             ExitCodes.StoreMismatch,
-            $"{fault}; if the database was changed or recreated on purpose, delete {_path}."
+            $"{problem}; if the database was changed or recreated on purpose, delete {_path}."
         );
     }
 
-    /// <summary>Keeps it for the next start. A full disk costs the check, not the service.</summary>
-    /// <exception cref="ClusterStartException">The folder cannot be used.</exception>
+    /// <summary>
+    /// Records the database's id and location for the next start. If the disk is full, nothing is recorded, and the
+    /// node starts anyway.
+    /// </summary>
+    /// <exception cref="ClusterStartException">The data folder cannot be used.</exception>
     public void Note(string id)
     {
         var line = $"{id} {StoreLocation.Describe(store)}";
         if (Read() == line)
             return;
-        var own = $"{_path}.{Environment.ProcessId}"; // Another node of this folder may write at the same time.
+        // The name is unique to this process, because another node may write to this folder at the same time.
+        var temporaryPath = $"{_path}.{Environment.ProcessId}";
         try
         {
             Directory.CreateDirectory(data);
-            File.WriteAllText(own, line);
-            File.Move(own, _path, overwrite: true);
+            File.WriteAllText(temporaryPath, line);
+            File.Move(temporaryPath, _path, overwrite: true);
         }
         catch (IOException full) when (full.HResult is DiskFull or DiskFullOnWindows)
         {
-            if (File.Exists(own))
-                File.Delete(own);
+            if (File.Exists(temporaryPath))
+                File.Delete(temporaryPath);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            // Windows replaces no file that another node is reading. That is no failure if a node has written the same.
+            // Windows cannot replace a file that another node is reading. That is harmless if it has the same content.
             if (Read() != line)
-                throw Unusable(cause);
-            File.Delete(own);
+                throw UnusableFolderError(cause);
+            File.Delete(temporaryPath);
         }
     }
 
@@ -76,13 +88,14 @@ internal sealed class KnownStore(string data, StoreAddress store)
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            throw Unusable(cause);
+            throw UnusableFolderError(cause);
         }
     }
 
-    private ClusterStartException Unusable(Exception cause) =>
+    private ClusterStartException UnusableFolderError(Exception cause) =>
         new(
-            $"Cluster:Data is '{data}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. Give this process write access to the folder, or name another one.",
+            $"Cluster:Data is '{data}', but {_path} cannot be written or read: {cause.Message.TrimEnd('.')}. "
+                + "Give this process write access to the folder, or name another one.",
             cause
         );
 }

@@ -1,4 +1,7 @@
 namespace ActorCluster.Storage;
 
-/// <summary>One of many lookups that share a query. The query gives the two numbers their meaning.</summary>
+/// <summary>
+/// The key of one lookup in a batch of lookups that run as one query (see <see cref="SqlDialect.KeyRows"/>). The query
+/// defines what the two numbers mean.
+/// </summary>
 internal readonly record struct QueryKey(string Id, long Number1, long Number2 = 0);

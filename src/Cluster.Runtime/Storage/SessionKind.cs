@@ -1,22 +1,24 @@
 namespace ActorCluster.Storage;
 
 /// <summary>What a database session is for, and the limits that follow from it.</summary>
-/// <param name="Name">Shown in <c>pg_stat_activity</c>.</param>
-/// <param name="ConnectSeconds">How long opening it may take.</param>
-/// <param name="StatementSeconds">How long the answer to a statement is awaited; 0 for no limit.</param>
-/// <param name="Settings">Of PostgreSQL, as <c>name=value</c>, separated by spaces.</param>
+/// <param name="Name">The application name that <c>pg_stat_activity</c> shows.</param>
+/// <param name="ConnectSeconds">The timeout for opening the session.</param>
+/// <param name="StatementSeconds">The timeout of one statement; 0 for no limit.</param>
+/// <param name="Settings">PostgreSQL settings for the session, as <c>name=value</c>, separated by spaces.</param>
 internal sealed record SessionKind(string Name, int ConnectSeconds, int StatementSeconds, string Settings)
 {
-    private const string NoticesLoss =
+    private const string DetectLostClient =
         "tcp_keepalives_idle=2 tcp_keepalives_interval=1 tcp_keepalives_count=3 tcp_user_timeout=5000";
     private const string Unlimited = "statement_timeout=0 lock_timeout=0 transaction_timeout=0";
 
-    /// <summary>Heartbeats, renewals and other short statements. The server ends what a frozen node holds up.</summary>
+    /// <summary>
+    /// Heartbeats, renewals and other short statements. The server's timeouts keep a paused node from blocking others.
+    /// </summary>
     public static readonly SessionKind Prompt = new(
         "actorcluster node",
         3,
         3,
-        $"statement_timeout=2500 lock_timeout=2000 idle_in_transaction_session_timeout=2000 {NoticesLoss}"
+        $"statement_timeout=2500 lock_timeout=2000 idle_in_transaction_session_timeout=2000 {DetectLostClient}"
     );
 
     /// <summary>The journal's group commits.</summary>
@@ -27,12 +29,12 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         "lock_timeout=8000 idle_in_transaction_session_timeout=10000"
     );
 
-    /// <summary>Migrations. A node that is frozen in one holds up the others for a minute at most.</summary>
+    /// <summary>Migrations. A node that is paused during one blocks the others for at most a minute.</summary>
     public static readonly SessionKind Schema = new(
         "actorcluster schema",
         3,
         0,
-        $"{Unlimited} idle_in_transaction_session_timeout=60000 {NoticesLoss}"
+        $"{Unlimited} idle_in_transaction_session_timeout=60000 {DetectLostClient}"
     );
 
     /// <summary>Backups, restores and checks, which take as long as they need.</summary>
@@ -43,7 +45,10 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         $"{Unlimited} idle_in_transaction_session_timeout=0"
     );
 
-    /// <summary>Holds the lock of leases. It is not probed for hours, since a network partition must not look like the end of its process.</summary>
+    /// <summary>
+    /// Holds the liveness lock of leases. The server keeps a silent session for about two hours, because a network
+    /// partition must not look like the end of the holder's process.
+    /// </summary>
     public static readonly SessionKind LeaseLock = new(
         "actorcluster leases",
         3,
@@ -54,16 +59,20 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
         IsProbed = false,
     };
 
-    /// <summary>Asks one of several hosts whether it takes writes.</summary>
+    /// <summary>Asks one of several hosts whether it accepts writes.</summary>
     public static readonly SessionKind HostProbe = new("actorcluster probe", 3, 3, "");
 
-    /// <summary>Reads. Only its settings count; the timeouts are those of the connection string.</summary>
+    /// <summary>
+    /// Reads through the connection pool. The timeouts here are unused; those of the connection string apply.
+    /// </summary>
     public static readonly SessionKind Pooled = new("", 0, 0, "");
 
-    /// <summary>Whether this end sends TCP keep-alives.</summary>
+    /// <summary>Whether the client sends TCP keep-alives.</summary>
     public bool IsProbed { get; private init; } = true;
 
-    /// <summary>The first statement of a PostgreSQL session. It skips settings that the server's version does not have.</summary>
+    /// <summary>
+    /// The first statement of a PostgreSQL session. It skips settings that the server's version does not have.
+    /// </summary>
     public string SetupOf(string schema)
     {
         var values = $"idle_session_timeout=0 {Settings}"

@@ -1,6 +1,9 @@
 namespace ActorCluster.Storage;
 
-/// <summary>Where the SQL of the two databases differs. <see cref="StoreEngine"/> has the mechanisms that differ.</summary>
+/// <summary>
+/// The SQL fragments that differ between SQLite and PostgreSQL. <see cref="StoreEngine"/> has the mechanisms that
+/// differ.
+/// </summary>
 internal abstract class SqlDialect
 {
     /// <summary>The database's clock, in milliseconds since 1970.</summary>
@@ -21,56 +24,64 @@ internal abstract class SqlDialect
     /// <summary>Keeps the selected rows from being deleted.</summary>
     public abstract string ForKeyShare { get; }
 
-    /// <summary>Appended to a text column, it sorts by bytes.</summary>
+    /// <summary>The collation that sorts by bytes, to be appended to a text column.</summary>
     public abstract string Bytewise { get; }
 
     /// <summary>The function that returns the larger of two values.</summary>
     public abstract string Greatest { get; }
 
-    /// <summary>The function that returns where its second text begins in its first, from 1.</summary>
+    /// <summary>The function that returns the 1-based position of its second argument in its first.</summary>
     public abstract string Position { get; }
 
     /// <summary>Selects the names of all tables in <c>@schema</c>.</summary>
     public abstract string TableNames { get; }
 
-    /// <summary>Counts the tables and indexes that are called <c>@name</c>, given as <see cref="Table"/> returns it.</summary>
+    /// <summary>
+    /// Counts the tables and indexes that are called <c>@name</c>, given as <see cref="Table"/> returns it.
+    /// </summary>
     public abstract string CountNamed { get; }
 
-    /// <summary>Selects table, key and column for each column of the unique keys in <c>@schema</c> that cover all rows.</summary>
+    /// <summary>
+    /// Selects table, key and column for each column of the unique keys in <c>@schema</c> that cover all rows.
+    /// </summary>
     public abstract string UniqueKeyColumns { get; }
 
-    /// <summary>A table's name as SQL takes it.</summary>
+    /// <summary>Returns a table's name, qualified and quoted for use in SQL.</summary>
     public abstract string Table(string schema, string name);
 
     public abstract string RandomBelow(long bound);
 
     public abstract string IsFalse(string column);
 
-    /// <summary>The condition that a column of bytes contains those of a parameter.</summary>
+    /// <summary>The condition that a binary column contains the bytes of a parameter.</summary>
     public abstract string HasBytes(string column, string parameter);
 
-    /// <summary>The condition that a column is among a query's rows, passing over those that another transaction has locked.</summary>
+    /// <summary>
+    /// The condition that a column is among a query's rows, skipping rows that another transaction has locked.
+    /// </summary>
     public abstract string AmongUnlocked(string column, string query);
 
     /// <summary>The condition that a column has one of the texts of a <see cref="List"/>.</summary>
     public abstract string Among(string column, string parameter);
 
-    /// <summary>Texts as one parameter.</summary>
+    /// <summary>Packs strings into one parameter value, for <see cref="Among"/> and <see cref="Rows"/>.</summary>
     public abstract object List(IEnumerable<string> texts);
 
     /// <summary>A subquery with a row for each text of a <see cref="List"/>.</summary>
     public abstract string Rows(string parameter, string column);
 
     /// <summary>
-    /// A subquery with a row for each key of <see cref="Keys"/>: <c>slot</c> (its index, from 0), <c>id</c>, <c>number1</c>
-    /// and <c>number2</c>.
+    /// A subquery with a row for each key of <see cref="Keys"/>: <c>slot</c> (its index, from 0), <c>id</c>,
+    /// <c>number1</c> and <c>number2</c>.
     /// </summary>
     public abstract string KeyRows { get; }
 
     /// <summary>The parameters of a statement with <see cref="KeyRows"/>.</summary>
     public abstract (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys);
 
-    /// <summary>Joins a table by looking up each row that stands before it, whatever the planner estimates.</summary>
+    /// <summary>
+    /// A join that looks up the table once for each row on its left side, whatever the planner estimates.
+    /// </summary>
     public abstract string LookUp(string table, string alias, string condition);
 
     /// <summary>A table with a row for each element of a JSON array, in the column <c>value</c>.</summary>
@@ -79,6 +90,9 @@ internal abstract class SqlDialect
     /// <summary>The statements that let rows be deleted from a table without a key while it is replicated.</summary>
     public abstract IReadOnlyList<string> ReplicateWithoutKey(string table);
 
-    /// <summary>The statements after which a transaction is the only one that has run them for this table.</summary>
+    /// <summary>
+    /// The statements that take an exclusive lock for this table, so that only one transaction that runs them proceeds
+    /// at a time.
+    /// </summary>
     public abstract IReadOnlyList<StoreStatement> RunAloneOn(string table);
 }

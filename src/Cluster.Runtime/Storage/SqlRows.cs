@@ -2,7 +2,9 @@ using System.Data.Common;
 
 namespace ActorCluster.Storage;
 
-/// <summary>The one way to bind parameters and to map rows. Only the journal's bulk insert binds arrays by itself.</summary>
+/// <summary>
+/// Binds parameters and maps rows for all statements, except for the journal's bulk insert, which binds its own arrays.
+/// </summary>
 internal static class SqlRows
 {
     /// <summary>Adds parameters that SQL names as <c>@name</c>; null becomes NULL.</summary>

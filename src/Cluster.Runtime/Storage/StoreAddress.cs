@@ -2,16 +2,25 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Storage;
 
-/// <summary>The one database that a cluster needs.</summary>
-/// <param name="IsPostgres">PostgreSQL, for nodes on several machines; else SQLite, for those of one.</param>
-/// <param name="ConnectionString">For Npgsql or Microsoft.Data.Sqlite, with all that the driver needs to find the database; no schema.</param>
-/// <param name="Schema">PostgreSQL: the schema of the cluster's tables. SQLite: empty.</param>
+/// <summary>
+/// The cluster's database as one node accesses it: its location, SQL dialect, connections and health. In type names,
+/// "store" means this database.
+/// </summary>
+/// <param name="IsPostgres">
+/// True for PostgreSQL, which serves nodes on several machines; false for SQLite, which serves the nodes of one
+/// machine.
+/// </param>
+/// <param name="ConnectionString">The connection string for Npgsql or Microsoft.Data.Sqlite.</param>
+/// <param name="Schema">The PostgreSQL schema of the cluster's tables; empty on SQLite.</param>
 internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, string Schema)
 {
-    /// <summary>Awaited before each use. By it the test kit takes the store from one node of a process: it throws then, or lets the node wait.</summary>
+    /// <summary>
+    /// A fault injection hook that is awaited before each use of the database. The test kit makes it throw or wait, to
+    /// simulate an outage for one node of a process.
+    /// </summary>
     public Func<Task> Reach { get; init; } = static () => Task.CompletedTask;
 
-    /// <summary>The connections of whoever has this address: each node has its own. For PostgreSQL only.</summary>
+    /// <summary>The PostgreSQL connections of this instance; each node has its own. Unused on SQLite.</summary>
     public PostgresConnections Postgres { get; } = new(ConnectionString, Schema);
 
     public StoreHealth Health { get; } = new();
@@ -23,13 +32,15 @@ internal sealed record StoreAddress(bool IsPostgres, string ConnectionString, st
     /// <summary>The file that holds the database; null for a server.</summary>
     public string? File => Engine.FileOf(this);
 
-    /// <summary>A table's name as SQL takes it.</summary>
+    /// <summary>Returns a table's name, qualified and quoted for use in SQL.</summary>
     public string Table(string name) => Sql.Table(Schema, name);
 
-    /// <summary>Opens a session of one's own. The caller disposes it.</summary>
+    /// <summary>Opens a dedicated session, which the caller must dispose.</summary>
     public Task<StoreSession> OpenAsync(SessionKind kind, SqliteOpenMode mode = SqliteOpenMode.ReadWriteCreate) =>
         Engine.OpenAsync(this, kind, mode);
 
-    /// <summary>Never the connection string, which may hold a password.</summary>
+    /// <summary>
+    /// Names the kind of database. It leaves out the connection string, which may contain a password.
+    /// </summary>
     public override string ToString() => IsPostgres ? $"PostgreSQL, schema {Schema}" : "SQLite";
 }

@@ -4,13 +4,16 @@ using Microsoft.Data.Sqlite;
 namespace ActorCluster.Storage;
 
 /// <summary>
-/// How a kind of database is connected to, read and migrated. It has no state; <see cref="StoreAddress.Engine"/> selects it.
+/// Connects to, reads and migrates one kind of database. An engine has no state; <see cref="StoreAddress.Engine"/>
+/// selects it.
 /// </summary>
 internal abstract class StoreEngine
 {
     public abstract SqlDialect Sql { get; }
 
-    /// <summary>Whether only one transaction writes at a time, so that rows become visible in the order of their numbers.</summary>
+    /// <summary>
+    /// Whether only one transaction writes at a time, so that rows become visible in the order of their numbers.
+    /// </summary>
     public abstract bool HasOneWriter { get; }
 
     /// <summary>The file that holds the database; null for a server.</summary>
@@ -33,13 +36,20 @@ internal abstract class StoreEngine
     /// <summary>Identifies a database. It is the same for all nodes, whichever address they reach it by.</summary>
     public abstract Task<string> IdentityAsync(StoreSession db, StoreAddress store);
 
-    /// <summary>A value that changes when a standby is promoted; empty if the database does not tell.</summary>
+    /// <summary>
+    /// Returns the database's timeline, a value that changes when a standby is promoted; empty if the database does not
+    /// report one.
+    /// </summary>
     public abstract Task<string> TimelineAsync(StoreSession db);
 
-    /// <summary>Runs a node's first work on a session for migrations, after checking or creating the database.</summary>
+    /// <summary>
+    /// Runs a node's first work on a session for migrations, after checking or creating the database.
+    /// </summary>
     public abstract Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare);
 
-    /// <summary>In a transaction, waits until no other node migrates the database and no restore runs. It locks no table.</summary>
+    /// <summary>
+    /// In a transaction, waits until no other node migrates the database and no restore runs. It locks no table.
+    /// </summary>
     public abstract Task LockSchemaAsync(StoreSession db);
 
     /// <summary>Applies migrations, after creating the schema if the database needs one.</summary>

@@ -5,7 +5,9 @@ using Npgsql;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Tells errors of the database that pass from those that a retry does not change.</summary>
+/// <summary>
+/// Classifies and describes database errors, and distinguishes transient ones from those that a retry cannot fix.
+/// </summary>
 internal static class StoreErrors
 {
     private const int SqliteBusy = 5;
@@ -13,7 +15,9 @@ internal static class StoreErrors
     private const int SqliteCorrupt = 11;
     private const int SqliteNotADatabase = 26;
 
-    /// <summary>One of the ways in which drivers, sockets and files report a failure.</summary>
+    /// <summary>
+    /// Whether the exception has one of the types by which drivers, sockets and files report a failure.
+    /// </summary>
     public static bool IsOfTheStore(Exception cause) =>
         cause
             is DbException
@@ -24,27 +28,15 @@ internal static class StoreErrors
                 or SocketException;
 
     /// <summary>
-    /// Whether it looks like a database that is down, unreachable or overloaded, rather than one that rejects a statement.
+    /// Whether the error indicates a database that is down, unreachable or overloaded, rather than one that rejects a
+    /// statement.
     /// </summary>
-    public static bool IsOutage(Exception cause) => Find(cause, error => error
-                is DbException { IsTransient: true }
-                    or TimeoutException
-                    or OperationCanceledException
-                    or SocketException
-                    or SqliteException { SqliteErrorCode: SqliteBusy or SqliteLocked }
-                    or NpgsqlException
-                    and not PostgresException
-                    or PostgresException
-                    {
-                        SqlState: PostgresErrorCodes.ReadOnlySqlTransaction or PostgresErrorCodes.QueryCanceled
-                    }
-                    // Drivers report a broken connection by this type too, and so does a bug of ours.
-                    or InvalidOperationException { Source: "Npgsql" or "Microsoft.Data.Sqlite" }) is not null;
+    public static bool IsOutage(Exception cause) => Find(cause, IndicatesOutage) is not null;
 
-    /// <summary>The driver's error, if there is one among the causes.</summary>
+    /// <summary>Returns the driver's exception among an exception and its inner ones; null if there is none.</summary>
     public static Exception? DriverErrorIn(Exception cause) => Find(cause, error => error is DbException);
 
-    /// <summary>The driver's error if stored data is damaged; else null.</summary>
+    /// <summary>Returns the driver's exception if it reports damaged data; otherwise null.</summary>
     public static Exception? DamageIn(Exception? cause) =>
         Find(cause, error =>
             error
@@ -55,29 +47,39 @@ internal static class StoreErrors
                     }
         );
 
-    /// <summary>The database's encoding cannot hold a text of the statement.</summary>
+    /// <summary>Whether the statement failed because the database's encoding cannot hold one of its texts.</summary>
     public static bool IsUnfitText(Exception? cause) =>
         Find(cause, error => error is PostgresException { SqlState: PostgresErrorCodes.UntranslatableCharacter })
             is not null;
 
-    /// <summary>For the user: why the same call will never succeed. Null if a retry may.</summary>
-    public static string? Permanent(Exception? cause) =>
-        DamageIn(cause) is not null ? "The database is damaged here. An operator must restore a backup."
-        : IsUnfitText(cause)
-            ? "The database's encoding cannot hold this name or text. Use other characters, or have the database converted to UTF8."
-        : null;
+    /// <summary>Explains to the user why the same call will never succeed; null if a retry may succeed.</summary>
+    public static string? Permanent(Exception? cause)
+    {
+        if (DamageIn(cause) is not null)
+            return "The database is damaged here. An operator must restore a backup.";
+        return IsUnfitText(cause)
+            ? "The database's encoding cannot hold this name or text. "
+                + "Use other characters, or have the database converted to UTF8."
+            : null;
+    }
 
-    /// <summary>A sentence to append to a failure's text, which may come from another node; empty if there is no advice.</summary>
+    /// <summary>
+    /// A sentence to append to a failure's text, which may come from another node; empty if there is no advice.
+    /// </summary>
     public static string AdviceOn(string failure) =>
         failure.Contains("database is locked", StringComparison.Ordinal)
-            ? " Another connection holds the SQLite file's write lock. If that is a transaction of the application, commit it before this call."
+            ? " Another connection holds the SQLite file's write lock. "
+                + "If that is a transaction of the application, commit it before this call."
             : "";
 
-    /// <summary>The driver's own words, without the details that may quote stored values.</summary>
+    /// <summary>Returns the driver's message, without the details that may quote stored values.</summary>
     public static string Describe(Exception cause) =>
         (cause is PostgresException server ? server.MessageText : WithCauses(cause)).TrimEnd('.');
 
-    /// <summary>The message, followed by those of the inner errors: Npgsql says only "Failed to connect", and leaves the reason to them.</summary>
+    /// <summary>
+    /// Returns the exception's message, followed by those of its inner exceptions. Npgsql says only "Failed to
+    /// connect", and leaves the reason to them.
+    /// </summary>
     public static string WithCauses(Exception cause)
     {
         var text = cause.Message;
@@ -91,7 +93,24 @@ internal static class StoreErrors
         return text;
     }
 
-    /// <summary>Akka's journal wraps what the driver throws.</summary>
-    private static Exception? Find(Exception? cause, Func<Exception, bool> fits) =>
-        cause is null || fits(cause) ? cause : Find(cause.InnerException, fits);
+    private static bool IndicatesOutage(Exception error) =>
+        error switch
+        {
+            DbException { IsTransient: true } or TimeoutException or OperationCanceledException or SocketException =>
+                true,
+            SqliteException sqlite => sqlite.SqliteErrorCode is SqliteBusy or SqliteLocked,
+            PostgresException server => server.SqlState
+                is PostgresErrorCodes.ReadOnlySqlTransaction
+                    or PostgresErrorCodes.QueryCanceled,
+            NpgsqlException => true,
+            // Drivers also report a broken connection by this type. The source tells that apart from a bug of ours.
+            InvalidOperationException { Source: "Npgsql" or "Microsoft.Data.Sqlite" } => true,
+            _ => false,
+        };
+
+    /// <summary>
+    /// Searches an exception and its inner ones, because Akka's journal wraps what the driver throws.
+    /// </summary>
+    private static Exception? Find(Exception? cause, Func<Exception, bool> matches) =>
+        cause is null || matches(cause) ? cause : Find(cause.InnerException, matches);
 }

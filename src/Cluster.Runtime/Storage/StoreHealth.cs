@@ -3,19 +3,22 @@ using ActorCluster.Diagnosis;
 
 namespace ActorCluster.Storage;
 
-/// <summary>What has happened to this node's real writes and reads. A heartbeat may succeed while they fail. Thread-safe.</summary>
+/// <summary>
+/// Tracks the failures of this node's real reads and writes, because they may fail while the database heartbeat
+/// succeeds. Thread-safe.
+/// </summary>
 internal sealed class StoreHealth
 {
     private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private int _commits;
+    private int _commitsInFlight;
     private long _progressAt;
     private int _isSuspect;
     private long _raisedTo;
     private (string? Text, long At) _lastError;
 
-    /// <summary>Why the last probe could not write; null if it could.</summary>
+    /// <summary>Why the last write probe failed; null if it succeeded.</summary>
     public string? ProbeFailure { get; set; }
 
     /// <summary>Why nothing can be written; null while writes succeed.</summary>
@@ -25,8 +28,9 @@ internal sealed class StoreHealth
         {
             lock (_lock)
             {
-                var isStalled = _commits > 0 && Stopwatch.GetElapsedTime(_progressAt) > StalledAfter;
-                return ProbeFailure ?? (isStalled ? $"no commit has ended for {StalledAfter.TotalSeconds} s" : null);
+                var isStalled = _commitsInFlight > 0 && Stopwatch.GetElapsedTime(_progressAt) > StalledAfter;
+                return ProbeFailure
+                    ?? (isStalled ? $"no commit has completed for {StalledAfter.TotalSeconds} s" : null);
             }
         }
     }
@@ -36,22 +40,24 @@ internal sealed class StoreHealth
 
     public IEnumerable<Finding> Findings()
     {
-        if (WriteFault is { } fault)
+        if (WriteFault is { } error)
         {
             yield return new Finding(
                 Finding.WritesFail,
                 IsFault: true,
-                $"Messages cannot be stored: {fault}. Check the database's free disk space, and that it takes writes."
+                $"Messages cannot be stored: {error}. Check the database's free disk space, and that it accepts writes."
             );
         }
         if (Damage is { } damage)
             yield return Finding.OfDamage(damage);
     }
 
-    /// <summary>A write may have failed: the next probe finds out whether that lasts.</summary>
+    /// <summary>
+    /// Records that a write may have failed, so that a write probe checks whether the failure persists.
+    /// </summary>
     public void Suspect() => Volatile.Write(ref _isSuspect, 1);
 
-    /// <summary>Whether a probe is due. Clears the suspicion.</summary>
+    /// <summary>Returns whether a write probe is due, and clears the flag that <see cref="Suspect"/> has set.</summary>
     public bool TakeSuspicion() => Interlocked.Exchange(ref _isSuspect, 0) == 1 || ProbeFailure is not null;
 
     public void SequenceRaised(long position) => Volatile.Write(ref _raisedTo, position);
@@ -63,17 +69,18 @@ internal sealed class StoreHealth
     {
         lock (_lock)
         {
-            if (_commits++ == 0)
+            if (_commitsInFlight++ == 0)
                 _progressAt = Stopwatch.GetTimestamp();
         }
     }
 
+    /// <summary>Records the end of a commit.</summary>
     /// <param name="failure">Why a write failed, other than by a conflict; null if none did.</param>
     public void CommitEnded(Exception? failure)
     {
         lock (_lock)
         {
-            _commits--;
+            _commitsInFlight--;
             _progressAt = Stopwatch.GetTimestamp();
         }
 
@@ -83,7 +90,7 @@ internal sealed class StoreHealth
         Saw(failure);
     }
 
-    /// <summary>Notes an error of any statement.</summary>
+    /// <summary>Records an error of any statement.</summary>
     public void Saw(Exception cause)
     {
         if (StoreErrors.DamageIn(cause) is { } damage)

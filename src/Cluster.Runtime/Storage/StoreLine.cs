@@ -1,21 +1,25 @@
 namespace ActorCluster.Storage;
 
-/// <summary>A connection of one's own, made anew after a failure. Thread-safe: one call at a time.</summary>
-/// <param name="store">To which.</param>
-/// <param name="opened">Run on each new connection.</param>
-internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? opened = null) : IAsyncDisposable
+/// <summary>
+/// A dedicated database connection that is opened on first use, and reopened after a failure. Thread-safe: it runs one
+/// call at a time.
+/// </summary>
+/// <param name="store">The database.</param>
+/// <param name="onOpened">Runs on each new connection before its first use.</param>
+internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? onOpened = null) : IAsyncDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly WriteTurn _writers = new(store);
+    private readonly SemaphoreSlim _oneCall = new(1);
+    private readonly WriteTurn _writeTurn = new(store);
     private StoreSession? _session;
     private bool _isClosed;
 
     public StoreAddress Store => store;
 
-    /// <exception cref="StoreUnavailableException">The store did not answer.</exception>
+    /// <summary>Runs a call that only reads.</summary>
+    /// <exception cref="StoreUnavailableException">The database failed or did not reply.</exception>
     public async Task<T> ReadAsync<T>(Func<StoreSession, Task<T>> call)
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _oneCall.WaitAsync().ConfigureAwait(false);
         try
         {
             await store.Reach().ConfigureAwait(false);
@@ -32,21 +36,26 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
         }
         finally
         {
-            _writers.Leave();
-            _turn.Release();
+            _writeTurn.Leave();
+            _oneCall.Release();
         }
     }
 
-    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
+    /// <summary>Runs a call that writes. On SQLite, it first queues behind the other writers.</summary>
+    /// <exception cref="StoreUnavailableException">
+    /// The database failed or did not reply; the write may have taken effect.
+    /// </exception>
     public Task<T> WriteAsync<T>(Func<StoreSession, Task<T>> call) =>
         ReadAsync(async db =>
         {
-            await _writers.EnterAsync().ConfigureAwait(false);
+            await _writeTurn.EnterAsync().ConfigureAwait(false);
             return await call(db).ConfigureAwait(false);
         });
 
-    /// <summary>All of it or nothing. On SQLite nobody else writes meanwhile.</summary>
-    /// <exception cref="StoreUnavailableException">The store did not answer; it may be written.</exception>
+    /// <summary>Runs work in one transaction. On SQLite, no other connection writes meanwhile.</summary>
+    /// <exception cref="StoreUnavailableException">
+    /// The database failed or did not reply; the transaction may have been committed.
+    /// </exception>
     public Task<T> TransactAsync<T>(Func<StoreSession, Task<T>> work) =>
         WriteAsync(db =>
             Task.Run(async () => // On a thread that SQLite's driver may block.
@@ -68,18 +77,18 @@ internal sealed class StoreLine(StoreAddress store, Func<StoreSession, Task>? op
 
     public async ValueTask DisposeAsync()
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _oneCall.WaitAsync().ConfigureAwait(false);
         _isClosed = true;
         await CloseAsync().ConfigureAwait(false);
-        _writers.Dispose();
-        _turn.Release();
+        _writeTurn.Dispose();
+        _oneCall.Release();
     }
 
     private async Task<StoreSession> OpenAsync()
     {
         var db = _session = await store.OpenAsync(SessionKind.Prompt).ConfigureAwait(false);
-        if (opened is not null)
-            await opened(db).ConfigureAwait(false);
+        if (onOpened is not null)
+            await onOpened(db).ConfigureAwait(false);
         return db;
     }
 

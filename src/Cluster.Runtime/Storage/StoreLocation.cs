@@ -5,16 +5,21 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Reads <see cref="StoreOptions"/>. No message quotes a connection string.</summary>
+/// <summary>
+/// Validates <see cref="StoreOptions"/> and turns them into a <see cref="StoreAddress"/>. No message quotes a
+/// connection string, because it may contain a password.
+/// </summary>
 internal static partial class StoreLocation
 {
     private const string DefaultSchema = "actorcluster";
-    private const string Form =
+    private const string ExpectedFormats =
         "Host=...;Username=...;Password=...;Database=... or postgres://user:password@host/database";
 
-    public static bool IsOfPostgres(string text) => PostgresText.IsUrl(text) || OfAServer().IsMatch(text);
+    public static bool IsOfPostgres(string text) => PostgresText.IsUrl(text) || ServerKeyword().IsMatch(text);
 
-    /// <summary>What is wrong with the one that is set, and its fix; null when nothing is.</summary>
+    /// <summary>
+    /// Returns the error in the configured database setting, with its fix; null if the setting is valid.
+    /// </summary>
     public static string? Fault(StoreOptions store)
     {
         if (store.Postgres.Length == 0)
@@ -26,15 +31,16 @@ internal static partial class StoreLocation
 
         try
         {
-            return
-                PostgresText.Parse(store.Postgres).SearchPath is { Length: > 0 } schema && !SchemaName().IsMatch(schema)
-                ? "Cluster:Store:Postgres: Search Path names no single schema; give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
+            var schema = PostgresText.Parse(store.Postgres).SearchPath;
+            return schema is { Length: > 0 } && !SchemaName().IsMatch(schema)
+                ? "Cluster:Store:Postgres: Search Path names no single schema; "
+                    + "give 1 to 63 characters of a-z, 0-9 and '_', no digit first."
                 : null;
         }
-        catch (Exception unread) when (unread is FormatException or RegexMatchTimeoutException)
+        catch (Exception cause) when (cause is FormatException or RegexMatchTimeoutException)
         {
             return $"Cluster:Store:Postgres: the connection string cannot be read: "
-                + $"{(unread is FormatException ? unread.Message : "it is too long")}. Give {Form}";
+                + $"{(cause is FormatException ? cause.Message : "it is too long")}. Give {ExpectedFormats}";
         }
     }
 
@@ -46,7 +52,7 @@ internal static partial class StoreLocation
         var schema = text.SearchPath is { Length: > 0 } named ? named : DefaultSchema;
         text.SearchPath = schema;
         if (text.Host!.Contains(',', StringComparison.Ordinal))
-            text.TargetSessionAttributes ??= "read-write"; // A standby answers too, and takes no writes.
+            text.TargetSessionAttributes ??= "read-write"; // A standby accepts connections too, but no writes.
         var address = new StoreAddress(true, text.ConnectionString, schema);
         address.Postgres.Login.File = store.PostgresFile;
         return address;
@@ -56,13 +62,13 @@ internal static partial class StoreLocation
         new(false, new SqliteConnectionStringBuilder { DataSource = Path.GetFullPath(path) }.ConnectionString, "");
 
     /// <summary>
-    /// The file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. A file that is called like the whole text stays
-    /// in use.
+    /// Returns the file that a path, or a connection string such as <c>Data Source=chat.db</c>, names. If a file exists
+    /// whose name is the whole text, that file is used.
     /// </summary>
     public static string FileOf(string text) =>
         DataSource().Match(text) is { Success: true } source && !File.Exists(text) ? source.Groups[1].Value : text;
 
-    /// <summary>A full path with all symbolic links resolved, those of its folders too.</summary>
+    /// <summary>Returns the full path with all symbolic links resolved, including those of its folders.</summary>
     public static string RealPathOf(string path)
     {
         var entry = new FileInfo(path);
@@ -73,7 +79,7 @@ internal static partial class StoreLocation
         return entry.DirectoryName is { } folder ? Path.Combine(RealPathOf(folder), entry.Name) : entry.FullName;
     }
 
-    /// <summary>Kind and place, without passwords.</summary>
+    /// <summary>Describes the database's kind and location, without passwords.</summary>
     public static string Describe(StoreAddress store)
     {
         var text = new DbConnectionStringBuilder { ConnectionString = store.ConnectionString };
@@ -84,7 +90,7 @@ internal static partial class StoreLocation
     private static partial Regex SchemaName();
 
     [GeneratedRegex(@"(host|password|^server|\bpwd)\s*=", RegexOptions.IgnoreCase)]
-    private static partial Regex OfAServer();
+    private static partial Regex ServerKeyword();
 
     [GeneratedRegex("""^(?:Data ?Source|Filename)\s*=\s*["']?([^;"']+?)["']?\s*(?:;|$)""", RegexOptions.IgnoreCase)]
     private static partial Regex DataSource();

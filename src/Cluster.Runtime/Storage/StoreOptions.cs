@@ -6,7 +6,7 @@ namespace ActorCluster.Hosting;
 /// <summary>The cluster's database. Set one of the two properties.</summary>
 public sealed class StoreOptions : IRereadsSecret
 {
-    /// <summary>SQLite file, for nodes on one machine.</summary>
+    /// <summary>The path of a SQLite file, for nodes on one machine.</summary>
     public string Sqlite { get; set; } = "";
 
     /// <summary>
@@ -29,31 +29,35 @@ public sealed class StoreOptions : IRereadsSecret
     /// <summary>Warnings about values that are valid, but probably mistakes.</summary>
     internal IEnumerable<string> Doubts()
     {
-        string[] ofMemory = [":memory:", "mode=memory"];
-        if (
-            !ofMemory.Any(word =>
-                Sqlite.Replace(" ", "", StringComparison.Ordinal).Contains(word, StringComparison.OrdinalIgnoreCase)
-            )
-        )
+        var withoutSpaces = Sqlite.Replace(" ", "", StringComparison.Ordinal);
+        var asksForMemory =
+            withoutSpaces.Contains(":memory:", StringComparison.OrdinalIgnoreCase)
+            || withoutSpaces.Contains("mode=memory", StringComparison.OrdinalIgnoreCase);
+        if (!asksForMemory)
             yield break;
-        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. The data is kept in the file "
-            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. Name a file; in a test, call UseTemporaryCluster().";
+        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. "
+            + "The data is kept in the file "
+            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and outlasts this process. "
+            + "Name a file; in a test, call UseTemporaryCluster().";
     }
 
+    /// <summary>Returns one line for each invalid setting, with its fix.</summary>
     internal IEnumerable<string> Faults()
     {
         if (Sqlite.Length > 0 && Postgres.Length > 0)
         {
-            yield return $"Cluster:Store has both Sqlite ({Sqlite}) and Postgres; a cluster has one database. Remove one.";
+            yield return $"Cluster:Store has both Sqlite ({Sqlite}) and Postgres; a cluster has one database. "
+                + "Remove one.";
         }
         else if (IsEmpty)
         {
-            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all nodes of one machine share, "
+            yield return "Cluster:Store is empty; set Cluster:Store:Sqlite to the path of the SQLite file that all "
+                + "nodes of one machine share, "
                 + "or Cluster:Store:Postgres to the connection string of a database that all machines reach.";
         }
-        else if (StoreLocation.Fault(this) is { } fault)
+        else if (StoreLocation.Fault(this) is { } error)
         {
-            yield return fault;
+            yield return error;
         }
     }
 }

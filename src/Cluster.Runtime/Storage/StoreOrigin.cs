@@ -1,24 +1,34 @@
 namespace ActorCluster.Storage;
 
-/// <summary>Where a database was last served. The record travels with every copy, so it differs from where the copy is.</summary>
-/// <param name="Here">Where this database is.</param>
-/// <param name="Before">Where nodes last served it; null if that is not recorded.</param>
+/// <summary>
+/// Compares a database's identity with the identity that it had when nodes last used it. The earlier identity is stored
+/// in the database, so it is copied along, and a difference reveals a copy or a move.
+/// </summary>
+/// <param name="Here">The current identity; see <see cref="StoreEngine.IdentityAsync"/>.</param>
+/// <param name="Before">The identity when nodes last used the database; null if none is recorded.</param>
 internal sealed record StoreOrigin(string Here, string? Before)
 {
     public const string Table = "ac_origin";
 
-    /// <summary>It was copied or moved. A disk snapshot or a standby keeps its server's identity and does not count.</summary>
+    /// <summary>
+    /// Whether the database was copied or moved. A disk snapshot or a standby keeps its server's identity, and is not
+    /// detected.
+    /// </summary>
     public bool HasMoved => Before is not null && Before != Here;
 
     public string? Warning =>
         HasMoved
-            ? "The database is a copy, or was moved: nodes last served it in another place. If the original still runs, these are two clusters, "
+            ? "The database is a copy, or was moved: nodes last served it in another place. "
+                + "If the original still runs, these are two clusters, "
                 + "and both run the jobs that were queued. Stop this node unless that is intended."
             : null;
 
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [
-            $"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Table)}(
+                    one INTEGER PRIMARY KEY CHECK (one = 1), place TEXT NOT NULL)
+                """,
         ];
 
     public static async Task<StoreOrigin> ReadAsync(StoreSession db, StoreAddress store) =>
@@ -29,7 +39,10 @@ internal sealed record StoreOrigin(string Here, string? Before)
 
     public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
         db.RunAsync(
-            $"INSERT INTO {store.Table(Table)} VALUES(1, @place) ON CONFLICT (one) DO UPDATE SET place = excluded.place",
+            $"""
+            INSERT INTO {store.Table(Table)} VALUES(1, @place)
+            ON CONFLICT (one) DO UPDATE SET place = excluded.place
+            """,
             ("place", Here)
         );
 }

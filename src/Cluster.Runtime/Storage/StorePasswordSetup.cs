@@ -4,10 +4,14 @@ using Akka.Event;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Carries the callback of <c>WithStorePassword</c> to all parts of an actor system that connect to the database.</summary>
+/// <summary>
+/// Carries the callback of <c>WithStorePassword</c> to all parts of an actor system that connect to the database.
+/// </summary>
 internal sealed class StorePasswordSetup(Func<CancellationToken, ValueTask<string>> callback) : Setup
 {
-    /// <summary>Returns the address, which now asks the system's callback if it has one.</summary>
+    /// <summary>
+    /// Makes the address use the actor system's password callback, if there is one, and returns the address.
+    /// </summary>
     public static StoreAddress Apply(ActorSystem system, StoreAddress store)
     {
         if (system.Settings.Setup.Get<StorePasswordSetup>() is not { HasValue: true } setup)

@@ -2,14 +2,17 @@ using System.Data.Common;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Reads the store beside whoever writes it; on PostgreSQL through the node's pool. Thread-safe.</summary>
-/// <param name="store">Which.</param>
-/// <param name="connectionsMax">How much of the pool this reader may take; null for all of it.</param>
+/// <summary>Runs queries on pooled connections, concurrently with writers. Thread-safe.</summary>
+/// <param name="store">The database.</param>
+/// <param name="connectionsMax">
+/// How many connections of the node's PostgreSQL pool this reader may use; null for all.
+/// </param>
 internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null)
 {
     private readonly SemaphoreSlim _readers = new(store.Engine.ReadersMax(connectionsMax));
 
-    /// <exception cref="DbException">The store does not answer.</exception>
+    /// <summary>Runs a query, and passes its data reader to <paramref name="read"/>.</summary>
+    /// <exception cref="DbException">The database failed or did not reply.</exception>
     public async Task<T> RunAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
         await store.Reach().ConfigureAwait(false);
@@ -29,8 +32,8 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
         }
     }
 
-    /// <summary>All rows.</summary>
-    /// <exception cref="DbException">The store does not answer.</exception>
+    /// <summary>Runs a query, and maps each of its rows.</summary>
+    /// <exception cref="DbException">The database failed or did not reply.</exception>
     public Task<List<T>> ReadAsync<T>(StoreStatement statement, Func<DbDataReader, T> read) =>
         RunAsync(statement, reader => SqlRows.MapAsync(reader, read));
 }

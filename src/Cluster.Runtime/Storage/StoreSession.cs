@@ -4,12 +4,15 @@ using Npgsql;
 
 namespace ActorCluster.Storage;
 
-/// <summary>Runs statements on one connection, the same way on both databases. One call at a time.</summary>
-/// <param name="connection">Open.</param>
-/// <param name="transaction">Ended by the caller that began it; null for none, or for one of <see cref="BeginAsync"/>.</param>
+/// <summary>Runs statements on one connection, in the same way on SQLite and PostgreSQL. Not thread-safe.</summary>
+/// <param name="connection">An open connection.</param>
+/// <param name="transaction">
+/// A transaction that the caller has begun and will end; null if there is none, or if <see cref="BeginAsync"/> begins
+/// it.
+/// </param>
 internal abstract class StoreSession(DbConnection connection, DbTransaction? transaction) : IAsyncDisposable
 {
-    private const int StatementsMax = 1_000;
+    private const int StatementsPerBatch = 1_000;
 
     public DbConnection Connection { get; } = connection;
 
@@ -22,35 +25,36 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
     /// <summary>The driver's time limit for a command, in seconds; 0 for none.</summary>
     protected abstract int CommandTimeout { get; }
 
-    /// <summary>A session without time limits on a connection that the caller has opened.</summary>
+    /// <summary>Creates a session without timeouts on a connection that the caller has opened.</summary>
     public static StoreSession On(DbConnection connection, DbTransaction? transaction = null) =>
         connection is NpgsqlConnection
             ? new PostgresSession(connection, transaction)
             : new SqliteSession(connection, transaction);
 
-    /// <summary>Returns how many rows were changed.</summary>
+    /// <summary>Runs a statement, and returns how many rows it changed.</summary>
     public Task<int> RunAsync(string sql, params (string Name, object? Value)[] values) =>
-        UseAsync(Command(sql, values), command => command.ExecuteNonQueryAsync());
+        ExecuteAndDisposeAsync(Command(sql, values), command => command.ExecuteNonQueryAsync());
 
+    /// <summary>Runs a query, and maps each of its rows.</summary>
     public Task<List<T>> ReadAsync<T>(
         Func<DbDataReader, T> read,
         string sql,
         params (string Name, object? Value)[] values
-    ) => UseAsync(Command(sql, values), async command =>
+    ) => ExecuteAndDisposeAsync(Command(sql, values), async command =>
         {
             await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
             return await SqlRows.MapAsync(reader, read).ConfigureAwait(false);
         });
 
-    /// <summary>The first value of the first row; null without a row.</summary>
+    /// <summary>Runs a query, and returns the first value of its first row; null if there is no row.</summary>
     public Task<object?> AskAsync(string sql, params (string Name, object? Value)[] values) =>
-        UseAsync(Command(sql, values), command => command.ExecuteScalarAsync());
+        ExecuteAndDisposeAsync(Command(sql, values), command => command.ExecuteScalarAsync());
 
-    /// <summary>The number in the first row.</summary>
+    /// <summary>Runs a query, and returns the number in its first row.</summary>
     public async Task<long> CountAsync(string sql, params (string Name, object? Value)[] values) =>
         (await ReadAsync(row => row.GetInt64(0), sql, values).ConfigureAwait(false))[0];
 
-    /// <summary>Runs statements in their order; on PostgreSQL in one round trip for many.</summary>
+    /// <summary>Runs statements in order. On PostgreSQL, they are sent in batches, each in one round trip.</summary>
     public async Task RunAllAsync(IEnumerable<StoreStatement> statements)
     {
         if (!Connection.CanCreateBatch)
@@ -60,12 +64,12 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
             return;
         }
 
-        foreach (var some in statements.Chunk(StatementsMax))
+        foreach (var chunk in statements.Chunk(StatementsPerBatch))
         {
             var batch = Connection.CreateBatch();
             batch.Transaction = transaction;
             batch.Timeout = 0;
-            foreach (var statement in some)
+            foreach (var statement in chunk)
             {
                 var command = batch.CreateBatchCommand();
                 command.CommandText = statement.Sql;
@@ -73,15 +77,15 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
                 batch.BatchCommands.Add(command);
             }
 
-            await UseAsync(batch, all => all.ExecuteNonQueryAsync()).ConfigureAwait(false);
+            await ExecuteAndDisposeAsync(batch, all => all.ExecuteNonQueryAsync()).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Begins a transaction that writes. On SQLite nobody else writes until it ends.</summary>
+    /// <summary>Begins a write transaction. On SQLite, no other connection writes until it ends.</summary>
     public abstract Task<StoreTransaction> BeginAsync();
 
     /// <summary>Runs a command of <see cref="Connection"/> within the session's time limit.</summary>
-    /// <exception cref="TimeoutException">It was abandoned, and may still take effect.</exception>
+    /// <exception cref="TimeoutException">The command was abandoned, and may still take effect.</exception>
     public abstract Task<T> AwaitAsync<T>(Func<Task<T>> run);
 
     public DbCommand Command(string sql, params (string Name, object? Value)[] values)
@@ -94,10 +98,12 @@ internal abstract class StoreSession(DbConnection connection, DbTransaction? tra
         return command;
     }
 
-    /// <summary>Closes the connection; after an abandoned statement, once that has ended.</summary>
+    /// <summary>
+    /// Closes the connection. If a statement was abandoned, that happens once the statement has ended.
+    /// </summary>
     public virtual ValueTask DisposeAsync() => Connection.DisposeAsync();
 
-    private async Task<T> UseAsync<TCommand, T>(TCommand command, Func<TCommand, Task<T>> run)
+    private async Task<T> ExecuteAndDisposeAsync<TCommand, T>(TCommand command, Func<TCommand, Task<T>> run)
         where TCommand : IDisposable
     {
         try

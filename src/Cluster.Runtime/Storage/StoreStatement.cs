@@ -2,18 +2,18 @@ using System.Data.Common;
 
 namespace ActorCluster.Storage;
 
-/// <summary>A statement with its values.</summary>
-/// <param name="Sql">With parameters <c>@name</c>.</param>
-/// <param name="Values">Of the parameters.</param>
+/// <summary>An SQL statement with the values of its parameters.</summary>
+/// <param name="Sql">The text, in which parameters are written as <c>@name</c>.</param>
+/// <param name="Values">The parameters' names and values.</param>
 internal readonly record struct StoreStatement(string Sql, params (string Name, object Value)[] Values)
 {
     /// <summary>
-    /// A frequent query that reaches all its rows through indexes. Each connection to PostgreSQL keeps it prepared
-    /// for good, so its text must be one of a few.
+    /// Whether this is a frequent query that reaches all its rows through indexes. Each PostgreSQL connection keeps
+    /// such a query prepared permanently, so its text must be one of a small, fixed set.
     /// </summary>
     public bool IsLookup { get; init; }
 
-    /// <summary>Makes a command run it.</summary>
+    /// <summary>Sets a command's text and parameters to this statement.</summary>
     public void Fill(DbCommand command)
     {
         command.CommandText = Sql;

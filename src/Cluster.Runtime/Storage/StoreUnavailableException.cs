@@ -1,8 +1,8 @@
 namespace ActorCluster.Storage;
 
-/// <summary>The store did not answer a call, which may have taken effect.</summary>
+/// <summary>A call to the database failed or got no reply. It may still have taken effect.</summary>
 internal sealed class StoreUnavailableException(string message, Exception? cause) : Exception(message, cause)
 {
-    /// <summary>Whether it is one of the ways in which drivers and files say so.</summary>
+    /// <summary>Whether an exception of a driver, socket or file should be reported as this exception.</summary>
     public static bool IsCause(Exception cause) => StoreErrors.IsOfTheStore(cause);
 }

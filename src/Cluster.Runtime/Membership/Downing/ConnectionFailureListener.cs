@@ -5,8 +5,8 @@ using Akka.Remote;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Reports addresses whose connection broke or that are unreachable. That is no proof of a crash, but a reason to
-/// check.
+/// Reports the addresses of nodes whose connection has broken, or that are unreachable. That does not prove a crash,
+/// but is a reason to check for one.
 /// </summary>
 internal sealed class ConnectionFailureListener : ReceiveActor
 {
@@ -25,15 +25,9 @@ internal sealed class ConnectionFailureListener : ReceiveActor
 
     protected override void PreStart()
     {
-        foreach (
-            var kind in new[]
-            {
-                typeof(DisassociatedEvent),
-                typeof(AssociationErrorEvent),
-                typeof(ThisActorSystemQuarantinedEvent),
-            }
-        )
-            Context.System.EventStream.Subscribe(Self, kind);
+        Context.System.EventStream.Subscribe(Self, typeof(DisassociatedEvent));
+        Context.System.EventStream.Subscribe(Self, typeof(AssociationErrorEvent));
+        Context.System.EventStream.Subscribe(Self, typeof(ThisActorSystemQuarantinedEvent));
         Cluster.Get(Context.System).Subscribe(Self, typeof(ClusterEvent.UnreachableMember));
     }
 

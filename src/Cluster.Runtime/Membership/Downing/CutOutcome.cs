@@ -3,13 +3,13 @@ using System.Collections.Immutable;
 namespace ActorCluster.Downing;
 
 /// <summary>
-/// A network partition and its outcome. Nodes are named n1 (the oldest), n2 and so on; a group is a list of names separated by
-/// spaces.
+/// A network partition and its outcome. Nodes are named n1 (the oldest), n2 and so on; a group is a list of names
+/// separated by spaces.
 /// </summary>
 /// <param name="Groups">The groups, whose nodes reach each other and no others.</param>
 /// <param name="Store">The groups that reach the database.</param>
-/// <param name="Witness">Groups that see the witnesses.</param>
-/// <param name="Lives">Nodes that serve afterwards.</param>
+/// <param name="Witness">The groups that reach the witnesses.</param>
+/// <param name="Lives">The nodes that survive and serve afterwards.</param>
 /// <param name="Stops">The nodes that are downed.</param>
 /// <param name="Seconds">The time from the partition to the decision.</param>
 /// <param name="IsRace">Whether several groups act at the same moment, so that any of them may survive.</param>

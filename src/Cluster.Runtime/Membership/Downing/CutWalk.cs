@@ -3,20 +3,25 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Downing;
 
-/// <summary>Simulates every network partition of a cluster in virtual time, with the nodes' own rules and default timings.</summary>
+/// <summary>
+/// Simulates every network partition ("cut") of a cluster in virtual time, with the nodes' own rules and default
+/// timings.
+/// </summary>
 public static class CutWalk
 {
-    /// <summary>Seven nodes can be partitioned in 876 ways.</summary>
+    /// <summary>The largest cluster that can be simulated. Seven nodes can be partitioned in 876 ways.</summary>
     public const int NodesMax = 7;
 
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan SimulatedTimeMax = TimeSpan.FromMinutes(2);
 
     /// <summary>Returns the outcome of every way to split the nodes into two or more groups.</summary>
     /// <param name="resolver">The resolver that all nodes use.</param>
-    /// <param name="nodes">2 to <see cref="NodesMax"/>.</param>
+    /// <param name="nodes">The number of nodes, 2 to <see cref="NodesMax"/>.</param>
     /// <param name="varyStore">Whether to also vary which groups reach the database; otherwise all do.</param>
-    /// <param name="witnesses">The number of witnesses. If there are any, the groups that reach them are varied too.</param>
+    /// <param name="witnesses">
+    /// The number of witnesses. If there are any, the groups that reach them are varied too.
+    /// </param>
     public static IEnumerable<CutOutcome> All(
         ISplitBrainResolver resolver,
         int nodes,
@@ -27,17 +32,14 @@ public static class CutWalk
         ArgumentNullException.ThrowIfNull(resolver);
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 2);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, NodesMax);
-        return from groups in Divisions(nodes).Where(d => d.Length > 1).OrderBy(d => d.Length)
-            from store in varyStore ? Choices(groups) : [groups]
-            from witness in witnesses > 0
-                ? Choices(groups)
-                :
-                [
-                    [],
-                ]
+        ImmutableArray<string> noGroups = [];
+        return from groups in Partitions(nodes).Where(d => d.Length > 1).OrderBy(d => d.Length)
+            from store in varyStore ? Subsets(groups) : [groups]
+            from witness in witnesses > 0 ? Subsets(groups) : [noGroups]
             select Play(resolver, groups, store, witness, witnesses);
     }
 
+    /// <summary>Simulates one partition. <see cref="CutOutcome"/> describes the groups.</summary>
     internal static CutOutcome Play(
         ISplitBrainResolver resolver,
         ImmutableArray<string> groups,
@@ -62,7 +64,7 @@ public static class CutWalk
                     }
             )
             .ToArray();
-        var judges = incarnations
+        var deciders = incarnations
             .Where(row => store.Contains(groupOf[row.Name]))
             .ToDictionary(
                 row => row.Id,
@@ -75,27 +77,24 @@ public static class CutWalk
                     }
                 )
             );
-        var (decided, isRace) = (TimeSpan.Zero, false);
-        for (
-            var now = TimeSpan.Zero;
-            now < Longest
-                && Serving().Any()
-                && incarnations.Where(IsIn).DistinctBy(row => groupOf[row.Name]).Count() > 1;
-            now += Step
-        )
+        var decidedAt = TimeSpan.Zero;
+        var isRace = false;
+        for (var now = TimeSpan.Zero; now < SimulatedTimeMax && IsUnresolved(); now += Step)
         {
             foreach (var incarnation in Serving())
                 incarnations[incarnation.Id] = incarnation with { Heartbeat = incarnation.Heartbeat + 1 };
             var snapshot = MembershipSnapshot.Empty with { Incarnations = [.. incarnations] };
-            var looks = Serving()
-                .Select(me =>
+            var decisions = Serving()
+                .Select(node =>
                     (
-                        me.Id,
-                        Verdicts: judges[me.Id]
+                        node.Id,
+                        Verdicts: deciders[node.Id]
                             .Decide(
                                 snapshot,
                                 row =>
-                                    now < times.UnreachableAfter || !IsIn(row) || groupOf[row.Name] == groupOf[me.Name],
+                                    now < times.UnreachableAfter
+                                    || !IsUp(row)
+                                    || groupOf[row.Name] == groupOf[node.Name],
                                 static _ => false,
                                 now
                             )
@@ -103,19 +102,21 @@ public static class CutWalk
                 )
                 .ToList();
             isRace |=
-                looks
+                decisions
                     .Where(row => row.Verdicts.Any(v => v.Reasons.Contains(DownReason.Partitioned)))
                     .DistinctBy(row => groupOf[incarnations[row.Id].Name])
                     .Count() > 1;
             // As in the database, a downed node decides nothing. No process has crashed.
-            foreach (var (id, verdicts) in looks.Where(row => IsIn(incarnations[row.Id])))
+            foreach (var (id, verdicts) in decisions.Where(row => IsUp(incarnations[row.Id])))
             {
-                foreach (
-                    var gone in judges[id].StopReason is null
-                        ? verdicts.Where(v => v.Reasons is not [DownReason.Crashed]).Select(v => v.Incarnation)
-                        : [incarnations[id]]
-                )
-                    (incarnations[gone.Id], decided) = (gone with { State = IncarnationState.Down }, now);
+                var toDown = deciders[id].StopReason is null
+                    ? verdicts.Where(v => v.Reasons is not [DownReason.Crashed]).Select(v => v.Incarnation)
+                    : [incarnations[id]];
+                foreach (var downed in toDown)
+                {
+                    incarnations[downed.Id] = downed with { State = IncarnationState.Down };
+                    decidedAt = now;
+                }
             }
         }
         return new CutOutcome(
@@ -123,29 +124,33 @@ public static class CutWalk
             store,
             witness,
             [.. Serving().Select(row => row.Name)],
-            [.. incarnations.Where(row => !IsIn(row)).Select(row => row.Name)],
-            decided.TotalSeconds,
+            [.. incarnations.Where(row => !IsUp(row)).Select(row => row.Name)],
+            decidedAt.TotalSeconds,
             isRace
         );
 
-        IEnumerable<Incarnation> Serving() => incarnations.Where(row => IsIn(row) && judges.ContainsKey(row.Id));
+        IEnumerable<Incarnation> Serving() => incarnations.Where(row => IsUp(row) && deciders.ContainsKey(row.Id));
+
+        bool IsUnresolved() =>
+            Serving().Any() && incarnations.Where(IsUp).DistinctBy(row => groupOf[row.Name]).Count() > 1;
     }
 
-    private static bool IsIn(Incarnation incarnation) => incarnation.State == IncarnationState.Up;
+    private static bool IsUp(Incarnation incarnation) => incarnation.State == IncarnationState.Up;
 
-    private static IEnumerable<ImmutableArray<string>> Divisions(int nodes) =>
-        nodes == 0
-            ?
-            [
-                [],
-            ]
-            : Divisions(nodes - 1)
-                .SelectMany(groups =>
-                    groups.Select((group, i) => groups.SetItem(i, $"{group} n{nodes}")).Append(groups.Add($"n{nodes}"))
-                );
+    /// <summary>Returns every way to divide the nodes into groups.</summary>
+    private static IEnumerable<ImmutableArray<string>> Partitions(int nodes)
+    {
+        if (nodes == 0)
+            return [ImmutableArray<string>.Empty];
+        // The last node either joins one of the groups of the others, or forms a group of its own.
+        return Partitions(nodes - 1)
+            .SelectMany(groups =>
+                groups.Select((group, i) => groups.SetItem(i, $"{group} n{nodes}")).Append(groups.Add($"n{nodes}"))
+            );
+    }
 
-    private static IEnumerable<ImmutableArray<string>> Choices(ImmutableArray<string> groups) =>
+    private static IEnumerable<ImmutableArray<string>> Subsets(ImmutableArray<string> groups) =>
         Enumerable
             .Range(0, 1 << groups.Length)
-            .Select(without => groups.Where((_, i) => (without & (1 << i)) == 0).ToImmutableArray());
+            .Select(excludedBits => groups.Where((_, i) => (excludedBits & (1 << i)) == 0).ToImmutableArray());
 }

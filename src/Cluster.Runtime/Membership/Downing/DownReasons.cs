@@ -1,6 +1,13 @@
 namespace ActorCluster.Membership;
 
-/// <summary>The texts of the reasons in <c>ac_life.why</c>. They are a stored format, and never change.</summary>
+/// <summary>
+/// The texts that are stored in the column <c>ac_life.why</c> when an incarnation is downed. Nodes
+/// parse them, so they never change.
+/// </summary>
+/// <remarks>
+/// In these texts, "the store" is the database, "frozen" means paused, and "did not hear it" means that the node was
+/// unreachable.
+/// </remarks>
 internal static class DownReasons
 {
     public static string Text(DownReason reason) =>

@@ -9,8 +9,8 @@ namespace ActorCluster.Membership;
 internal static class DowningCandidates
 {
     /// <summary>
-    /// Only this many of the oldest members check a suspect's lock at once. Twenty would queue for the cluster's row
-    /// for seconds.
+    /// Only this many of the oldest members check a suspected node's lock without delay. Twenty members would queue for
+    /// the cluster's row for seconds.
     /// </summary>
     private const int FirstToCheck = 4;
 
@@ -21,7 +21,7 @@ internal static class DowningCandidates
 
     /// <param name="snapshot">The membership table.</param>
     /// <param name="self">The deciding incarnation.</param>
-    /// <param name="monitor">What it has observed of the others.</param>
+    /// <param name="monitor">What the deciding node has observed of the others.</param>
     /// <param name="times">When other nodes count as failed.</param>
     /// <param name="isSuspect">Whether a connection to an incarnation has broken or was refused.</param>
     /// <param name="rules">Which side of a network partition acts first.</param>
@@ -39,11 +39,8 @@ internal static class DowningCandidates
         var isPartitioned =
             PartitionedFor(snapshot, self, monitor) is { } partitionedFor
             && partitionedFor >= times.StableAfter
-            && partitionedFor >= times.StableAfter + Wait(snapshot, self, monitor, rules, partitionedFor);
-        var suspectedAfter =
-            !isMember ? times.SuspectCheckAfter
-            : snapshot.Members.Take(FirstToCheck).Any(row => row.Id == self.Id) ? TimeSpan.Zero
-            : times.UnreachableAfter;
+            && partitionedFor >= times.StableAfter + ResolverDelay(snapshot, self, monitor, rules, partitionedFor);
+        var suspectedAfter = SuspectCheckDelay(snapshot, self, times);
         var candidates = ImmutableArray.CreateBuilder<(Incarnation, ImmutableArray<DownReason>)>();
         foreach (var incarnation in snapshot.Incarnations)
         {
@@ -56,21 +53,18 @@ internal static class DowningCandidates
                 isMember && incarnation.State == IncarnationState.Up
                     ? isUnreachable
                     : monitor.SilentFor(incarnation) >= times.CrashCheckAfter;
-            // A starting node may be partitioned from a running member whose database session breaks once.
-            // An incarnation that had this node's address needs no wait.
+            // A suspect's lock is checked only after a delay, because a starting node may be partitioned from a running
+            // member whose database session breaks once. An incarnation that had this node's address needs no delay.
             if (
                 mayHaveCrashed
                 || incarnation.Address == self.Address
                 || (isSuspect(incarnation) && monitor.SilentFor(incarnation) >= suspectedAfter)
             )
                 reasons.Add(DownReason.Crashed);
-            if (
-                monitor.SilentFor(incarnation) >= times.SilentAfter
-                || (
-                    incarnation.State == IncarnationState.Bootstrapping
-                    && monitor.InStateFor(incarnation) >= times.BootstrapMax
-                )
-            )
+            var isStuckBootstrapping =
+                incarnation.State == IncarnationState.Bootstrapping
+                && monitor.InStateFor(incarnation) >= times.BootstrapMax;
+            if (monitor.SilentFor(incarnation) >= times.SilentAfter || isStuckBootstrapping)
                 reasons.Add(DownReason.Silent);
             if (isUnreachable && monitor.SilentFor(incarnation) >= times.UnresponsiveAfter)
                 reasons.Add(DownReason.Unresponsive);
@@ -83,8 +77,8 @@ internal static class DowningCandidates
     }
 
     /// <summary>
-    /// Whether this side of a network partition may never act. It waits as long as the last side that may act, because
-    /// the partition may heal, and witnesses may be slow.
+    /// Whether this side of a network partition must stop, because the resolver never lets it act. It first waits as
+    /// long as the last side that may act, because the partition may heal, and witnesses may be slow.
     /// </summary>
     public static bool MustStop(
         MembershipSnapshot snapshot,
@@ -95,7 +89,18 @@ internal static class DowningCandidates
     ) =>
         PartitionedFor(snapshot, self, monitor) is { } partitionedFor
         && partitionedFor >= times.StableAfter + Side.Last
-        && Wait(snapshot, self, monitor, rules, partitionedFor) is null;
+        && ResolverDelay(snapshot, self, monitor, rules, partitionedFor) is null;
+
+    /// <summary>
+    /// Returns how long a suspected node must have had no database heartbeat before this node checks its lock.
+    /// </summary>
+    private static TimeSpan SuspectCheckDelay(MembershipSnapshot snapshot, Incarnation self, NodeTimes times)
+    {
+        if (self.State != IncarnationState.Up)
+            return times.SuspectCheckAfter;
+        var isAmongOldest = snapshot.Members.Take(FirstToCheck).Any(row => row.Id == self.Id);
+        return isAmongOldest ? TimeSpan.Zero : times.UnreachableAfter;
+    }
 
     /// <summary>
     /// The duration of the network partition; null if there is none, or it is healing. A side is downed as a whole, so
@@ -106,7 +111,7 @@ internal static class DowningCandidates
             ? snapshot.Incarnations.Min(monitor.UnreachableFor)
             : null;
 
-    private static TimeSpan? Wait(
+    private static TimeSpan? ResolverDelay(
         MembershipSnapshot snapshot,
         Incarnation self,
         PeerMonitor monitor,

@@ -43,16 +43,24 @@ internal sealed class DowningDecider(long self, NodeTimes times, DowningRules ru
         return _stopsAt is null ? candidates : [];
     }
 
-    /// <summary>The observations on which the last decision about an incarnation was based, for the event log.</summary>
+    /// <summary>
+    /// The observations on which the last decision about an incarnation was based, for the event log.
+    /// </summary>
     public string Inputs(MembershipSnapshot snapshot, Incarnation incarnation, DownReason reason)
     {
         if (reason == DownReason.Crashed)
             return $"its lock in the database was free, so {rules.Resolver.Name} was not asked";
-        var sides = snapshot.Members.ToLookup(row => Monitor.UnreachableFor(row) is null, row => row.Name);
+        var namesByReachability = snapshot.Members.ToLookup(
+            row => Monitor.UnreachableFor(row) is null,
+            row => row.Name
+        );
         var unreachableFor = Monitor.UnreachableFor(incarnation) ?? TimeSpan.Zero;
-        return FormattableString.Invariant(
-                $"{rules.Resolver.Name}; {incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, no database heartbeat for {Monitor.SilentFor(incarnation).TotalSeconds:0.0} s; "
-            )
-            + $"witnesses seen: {rules.WitnessesSeen(unreachableFor)}; not heard: {string.Join(", ", sides[false].DefaultIfEmpty("nobody"))}; heard: {string.Join(", ", sides[true])}";
+        var silentFor = Monitor.SilentFor(incarnation);
+        var unreachable = string.Join(", ", namesByReachability[false].DefaultIfEmpty("nobody"));
+        var reachable = string.Join(", ", namesByReachability[true]);
+        return $"{rules.Resolver.Name}; "
+            + FormattableString.Invariant($"{incarnation.Name} not heard for {unreachableFor.TotalSeconds:0.0} s, ")
+            + FormattableString.Invariant($"no database heartbeat for {silentFor.TotalSeconds:0.0} s; ")
+            + $"witnesses seen: {rules.WitnessesSeen(unreachableFor)}; not heard: {unreachable}; heard: {reachable}";
     }
 }

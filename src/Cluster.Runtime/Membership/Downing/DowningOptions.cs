@@ -5,14 +5,14 @@ using ActorCluster.Downing;
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Which side survives a network partition. The database lets only one side act; the strategy determines how long each side waits
-/// before it tries.
+/// Which side survives a network partition. The database lets only one side act; the strategy determines how long each
+/// side waits before it tries.
 /// </summary>
 public sealed class DowningOptions
 {
     /// <summary>
     /// <c>keep-majority</c>, <c>static-quorum</c>, <c>keep-oldest</c>, <c>keep-referee</c>, <c>lease-majority</c> or
-    /// <c>down-all</c>. An <see cref="ISplitBrainResolver"/> among the program's services comes before it.
+    /// <c>down-all</c>. An <see cref="ISplitBrainResolver"/> among the application's services takes precedence.
     /// </summary>
     public string Strategy { get; set; } = "keep-majority";
 
@@ -20,15 +20,17 @@ public sealed class DowningOptions
     public string Role { get; set; } = "";
 
     /// <summary>
-    /// For keep-majority: what the smaller side does. With <c>late</c> it continues if no other side does; with <c>stop</c> it
-    /// never does.
+    /// For keep-majority: what the smaller side does. With <c>late</c> it continues if no other side does; with
+    /// <c>stop</c> it never does.
     /// </summary>
     public string Minority { get; set; } = "late";
 
     /// <summary>For static-quorum: the number of voters that a side needs, 1 to 1,000.</summary>
     public int QuorumSize { get; set; }
 
-    /// <summary>For keep-oldest: whether the oldest node yields when it alone is partitioned from two or more others.</summary>
+    /// <summary>
+    /// For keep-oldest: whether the oldest node yields when it alone is partitioned from two or more others.
+    /// </summary>
     public bool DownIfAlone { get; set; } = true;
 
     /// <summary>For keep-referee: the name of the node whose side survives.</summary>
@@ -38,21 +40,25 @@ public sealed class DowningOptions
     public int RefereeVoters { get; set; } = 1;
 
     /// <summary>
-    /// keep-referee without a <see cref="Referee"/>: what a side must reach, separated by commas: <c>http://host/</c>,
-    /// <c>https://host/</c>, <c>tcp://host:port</c>, <c>file:///path</c> on a share, <c>store</c>.
+    /// For keep-referee without a <see cref="Referee"/>: the addresses that a side must reach, separated by commas.
+    /// Each is <c>http://host/</c>, <c>https://host/</c>, <c>tcp://host:port</c>, <c>file:///path</c> on a network
+    /// share, or <c>store</c> for the database.
     /// </summary>
     public string Witnesses { get; set; } = "";
 
-    /// <summary>How many of the witnesses a side must see, 1 to their number.</summary>
+    /// <summary>How many of the witnesses a side must reach, 1 to their number.</summary>
     public int WitnessQuorum { get; set; } = 1;
 
     /// <summary>
-    /// For keep-oldest and keep-referee: whether the losing side stops even if no other side continues. With any strategy, it
-    /// also prevents a broken link from being relayed through a third node.
+    /// For keep-oldest and keep-referee: whether the losing side stops even if no other side continues. With any
+    /// strategy, it also prevents a broken link from being relayed through a third node.
     /// </summary>
     public bool Strict { get; set; }
 
-    /// <summary>The interval at which a node sends heartbeats to each other node; 100 ms to half of <see cref="HeartbeatPause"/>.</summary>
+    /// <summary>
+    /// The interval at which a node sends heartbeats to each other node; 100 ms to half of
+    /// <see cref="HeartbeatPause"/>.
+    /// </summary>
     public TimeSpan Heartbeat { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>How long heartbeat replies may be missing before a node counts as unreachable.</summary>
@@ -60,14 +66,14 @@ public sealed class DowningOptions
 
     /// <summary>
     /// How long a network partition must last, once detected, before a side acts. It must be at least
-    /// <see cref="HeartbeatPause"/>: a busy node may lose contact with one of two peers seconds before the other, and must not
-    /// consider itself the larger side meanwhile.
+    /// <see cref="HeartbeatPause"/>: a busy node may lose contact with one of two peers seconds before the other, and
+    /// must not consider itself the larger side meanwhile.
     /// </summary>
     public TimeSpan StableAfter { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// How long a node may be unable to reach the database, while others can, before its rooms move elsewhere. The minimum is
-    /// twice <see cref="HeartbeatPause"/> and at least 4 s; the maximum is 10 min.
+    /// How long a node may be unable to reach the database, while others can, before its rooms move elsewhere. The
+    /// minimum is twice <see cref="HeartbeatPause"/> and at least 4 s; the maximum is 10 min.
     /// </summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(8);
 

@@ -12,7 +12,9 @@ internal sealed class DowningProvider : IDowningProvider
 {
     public DowningProvider(ActorSystem system, Cluster cluster) => _ = (system, cluster);
 
-    /// <summary>No margin is needed: a downed node has read its status, and the journal accepts only one history.</summary>
+    /// <summary>
+    /// No margin is needed: a downed node has read its status, and the journal accepts only one history.
+    /// </summary>
     public TimeSpan DownRemovalMargin => TimeSpan.Zero;
 
     public Props DowningActorProps => null!; // Akka.NET starts no actor for null.

@@ -6,12 +6,13 @@ using ActorCluster.Hosting;
 namespace ActorCluster.Membership;
 
 /// <summary>The rules by which a node resolves a network partition.</summary>
-/// <param name="Resolver">Says how long a side waits.</param>
+/// <param name="Resolver">Determines how long a side waits before it downs the others.</param>
 /// <param name="Role">The role of the voters; empty if all members vote.</param>
 internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = "")
 {
     public static readonly DowningRules Default = new(new KeepMajority());
 
+    /// <summary>The additional wait of a side that would down the spared member; see <see cref="IsSpared"/>.</summary>
     private static readonly TimeSpan SparedFor = TimeSpan.FromSeconds(1.5);
 
     /// <summary>
@@ -20,7 +21,7 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     /// </summary>
     public Func<Incarnation, bool>? IsSpared { get; init; }
 
-    /// <summary>How many witnesses have answered within a time.</summary>
+    /// <summary>Returns how many witnesses have responded within the given time before now.</summary>
     public Func<TimeSpan, int> WitnessesSeen { get; init; } = static _ => 0;
 
     /// <summary>All built-in resolvers, configured by the options.</summary>
@@ -37,14 +38,19 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
     /// <summary>The resolver that the options name, ignoring case and punctuation; null if there is none.</summary>
     public static ISplitBrainResolver? Named(DowningOptions options) =>
         Resolvers(options)
-            .FirstOrDefault(r => Letters(r.Name).Equals(Letters(options.Strategy), StringComparison.OrdinalIgnoreCase));
+            .FirstOrDefault(r =>
+                LettersAndDigitsOf(r.Name)
+                    .Equals(LettersAndDigitsOf(options.Strategy), StringComparison.OrdinalIgnoreCase)
+            );
 
     /// <param name="options">Validated options.</param>
     /// <param name="own">The application's resolver, which takes precedence over the options.</param>
     public static DowningRules Of(DowningOptions options, ISplitBrainResolver? own = null) =>
         new(own is null ? Named(options)! : new ApplicationResolver(own), options.Role);
 
-    /// <summary>What all nodes must agree on, or each side might stop for the other.</summary>
+    /// <summary>
+    /// Returns the settings that all nodes must agree on, because otherwise each side might stop for the other.
+    /// </summary>
     public SharedSettings Shared(DowningOptions options)
     {
         (string Key, object Value)[] values =
@@ -86,10 +92,11 @@ internal sealed record DowningRules(ISplitBrainResolver Resolver, string Role = 
         );
         if (IsSpared is null || members.Count < 3)
             return wait;
-        // All later sides are delayed too. Otherwise a node with several failed links would act before those that spare
-        // it.
-        return wait == Side.First && !members.Any(m => !isReachable(m) && IsSpared(m)) ? wait : wait + SparedFor;
+        var wouldDownSpared = wait == Side.First && members.Any(m => !isReachable(m) && IsSpared(m));
+        // All later sides are delayed too. Otherwise a node with several failed links would act before the nodes that
+        // spare it.
+        return wait == Side.First && !wouldDownSpared ? wait : wait + SparedFor;
     }
 
-    private static string Letters(string name) => string.Concat(name.Where(char.IsLetterOrDigit));
+    private static string LettersAndDigitsOf(string name) => string.Concat(name.Where(char.IsLetterOrDigit));
 }

@@ -17,7 +17,7 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
     private readonly Dictionary<long, TimeSpan> _seenDownAt = [];
     private readonly HashSet<long> _quarantined = [];
 
-    /// <summary>For a node that cannot read its status, such as one that has crashed.</summary>
+    /// <summary>Skips the grace period of a node that cannot read its status, such as a crashed one.</summary>
     public void SkipGracePeriod(Incarnation incarnation) => _seenDownAt[incarnation.Id] = TimeSpan.MinValue;
 
     /// <summary>
@@ -25,18 +25,13 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
     /// </summary>
     public bool DownMarked(MembershipSnapshot snapshot, TimeSpan now)
     {
-        var waits = false;
+        var isAnyInGracePeriod = false;
         var members = cluster.State.Members.ToDictionary(m => m.UniqueAddress);
         foreach (var incarnation in snapshot.Incarnations.Where(row => row.State == IncarnationState.Down))
         {
             // Never match by address alone: a killed node comes back on the same port.
-            if (
-                !members.TryGetValue(
-                    new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid),
-                    out var member
-                )
-                || member.UniqueAddress == cluster.SelfUniqueAddress
-            )
+            var address = new UniqueAddress(Address.Parse(incarnation.Address), incarnation.Uid);
+            if (!members.TryGetValue(address, out var member) || member.UniqueAddress == cluster.SelfUniqueAddress)
             {
                 _seenDownAt.Remove(incarnation.Id);
                 _quarantined.Remove(incarnation.Id);
@@ -45,20 +40,23 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
             // A member that Akka.Cluster has downed has read its row, or another node has waited for it.
             if (member.Status != MemberStatus.Down && !IsGracePeriodOver(incarnation, now))
             {
-                waits = true;
+                isAnyInGracePeriod = true;
                 continue;
             }
-            // Treats it as terminated at once, without waiting for the failure detector.
+            // The quarantine event makes Akka.NET treat the member as terminated at once, without waiting for the
+            // failure detector.
             if (_quarantined.Add(incarnation.Id))
                 system.EventStream.Publish(new QuarantinedEvent(member.Address, member.UniqueAddress.Uid));
             if (member.Status != MemberStatus.Down)
                 cluster.Down(member.Address);
         }
-        return waits;
+        return isAnyInGracePeriod;
     }
 
     /// <summary>Downs members that have no row, and returns their addresses.</summary>
-    /// <param name="members">The members from before the table was read, because a node registers before it joins.</param>
+    /// <param name="members">
+    /// The members from before the table was read, because a node registers before it joins.
+    /// </param>
     /// <param name="snapshot">The membership table.</param>
     public List<Address> DownUnregistered(IEnumerable<Member> members, MembershipSnapshot snapshot)
     {
@@ -68,8 +66,8 @@ internal sealed class MemberDowner(ActorSystem system, Cluster cluster)
                 && !snapshot.Incarnations.Any(row => row.Is(m.UniqueAddress))
             )
             .Where(m =>
-                cluster.State.Members.Any(now =>
-                    now.UniqueAddress == m.UniqueAddress && now.Status != MemberStatus.Down
+                cluster.State.Members.Any(current =>
+                    current.UniqueAddress == m.UniqueAddress && current.Status != MemberStatus.Down
                 )
             )
             .Select(m => m.Address)

@@ -4,18 +4,21 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Connections to addresses from the settings, such as witnesses and webhooks: no redirect, no proxy, nothing link-local.</summary>
+/// <summary>
+/// Opens connections to configured addresses, such as witnesses and webhooks. It follows no redirects, uses no proxy,
+/// and never connects to a link-local address.
+/// </summary>
 internal static class Outbound
 {
     private const int KilobytesMax = 64;
 
-    /// <summary>A client without a time limit of its own: each request brings one.</summary>
-    /// <param name="connectWithin">For the name's resolution, the connection and TLS together.</param>
+    /// <summary>Creates an HTTP client without a timeout. Each request must have its own.</summary>
+    /// <param name="connectWithin">The timeout for name resolution, connecting and the TLS handshake together.</param>
     public static HttpClient Client(TimeSpan connectWithin) =>
         new(Handler(connectWithin))
         {
             Timeout = Timeout.InfiniteTimeSpan,
-            // Web application firewalls block requests that have none.
+            // Web application firewalls block requests without a user agent.
             DefaultRequestHeaders =
             {
                 UserAgent = { new("ActorCluster", typeof(Outbound).Assembly.GetName().Version!.ToString(3)) },
@@ -39,7 +42,9 @@ internal static class Outbound
                 ),
         };
 
-    /// <summary>Connects to the very addresses that were checked: a name may stand for others a moment later.</summary>
+    /// <summary>
+    /// Connects to exactly the addresses that were checked, because the name may resolve to others a moment later.
+    /// </summary>
     public static async Task<Socket> ConnectAsync(string host, int port, CancellationToken cancel)
     {
         var addresses = Array.FindAll(await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false), a =>

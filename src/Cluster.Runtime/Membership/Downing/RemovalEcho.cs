@@ -3,15 +3,15 @@ using Akka.Cluster;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Repeats the removal of a member to Akka's remote watcher.</summary>
+/// <summary>Tells Akka's remote watcher again, a few times, that a downed member was removed.</summary>
 /// <remarks>
-/// A region that asks for a shard before the coordinator knows of the removal is sent to the removed node. It then
-/// watches the region there, until a connection to that node fails: at once if its process has ended, but after seconds
-/// if it is paused.
+/// A shard region that asks for a shard before the coordinator knows of the removal is directed to the removed node. It
+/// then watches the region on that node until a connection fails. That happens at once if the node's process has ended,
+/// but takes seconds if it is paused.
 /// </remarks>
 internal sealed class RemovalEcho : UntypedActor, IWithTimers
 {
-    private static readonly TimeSpan[] Again =
+    private static readonly TimeSpan[] EchoDelays =
     [
         TimeSpan.FromMilliseconds(50),
         TimeSpan.FromMilliseconds(250),
@@ -32,9 +32,9 @@ internal sealed class RemovalEcho : UntypedActor, IWithTimers
         switch (message)
         {
             case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:
-                // Reported as a graceful exit, because it is quarantined already.
+                // The removal is reported as a graceful exit, because the member is already quarantined.
                 var echo = new Echo(new ClusterEvent.MemberRemoved(removed.Member, MemberStatus.Exiting));
-                foreach (var pause in Again)
+                foreach (var pause in EchoDelays)
                     Timers.StartSingleTimer((removed.Member.UniqueAddress, pause), echo, pause);
                 break;
             case Echo(var removed) when _cluster.State.Members.All(m => m.Address != removed.Member.Address):

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Downing;
 
-/// <summary>A network partition as one node sees it.</summary>
+/// <summary>
+/// A network partition as one node sees it. The node's side consists of the members that it can reach.
+/// </summary>
 /// <param name="Members">All members, the oldest first.</param>
 /// <param name="WitnessesSeen">
 /// How many of <c>Cluster:Downing:Witnesses</c> have responded to this node since it detected the partition.
@@ -18,7 +20,7 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     /// <summary>How many members vote.</summary>
     public int Voters => Members.Count(m => m.Votes);
 
-    /// <summary>How many of those are on this side.</summary>
+    /// <summary>How many of the voters are on this side.</summary>
     public int VotersHeard => Members.Count(m => m.Votes && m.IsHeard);
 
     /// <summary>Whether the oldest voter is on this side.</summary>
@@ -28,12 +30,16 @@ public sealed record Side(ImmutableArray<SideMember> Members, int WitnessesSeen 
     /// The wait of a side that should survive. It grows with the number of nodes that the side would down, so that a
     /// node with several failed links is downed before it can act.
     /// </summary>
-    internal TimeSpan AsWinner =>
-        TimeSpan.FromSeconds(
-            Voters - VotersHeard <= 1 ? 0
-            : 2 * VotersHeard >= Voters ? 1
-            : 2
-        );
+    internal TimeSpan AsWinner
+    {
+        get
+        {
+            var unreachableVoters = Voters - VotersHeard;
+            if (unreachableVoters <= 1)
+                return TimeSpan.Zero;
+            return TimeSpan.FromSeconds(2 * VotersHeard >= Voters ? 1 : 2);
+        }
+    }
 }
 
 /// <summary>A member as one node sees it.</summary>

@@ -3,13 +3,16 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Validates the addresses of witnesses.</summary>
+/// <summary>
+/// Validates the addresses of witnesses, which are external systems that a side of a network partition must reach in
+/// order to survive.
+/// </summary>
 internal static partial class WitnessAddress
 {
-    /// <summary>The cluster's own database, which every deciding node has just read.</summary>
+    /// <summary>Whether the witness is the cluster's own database, which every deciding node has just read.</summary>
     public static bool IsStore(string witness) => witness.Equals("store", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>How to fix the address; null if it is valid.</summary>
+    /// <summary>Returns how to fix the address; null if it is valid.</summary>
     public static string? Fault(string witness)
     {
         if (IsStore(witness))
@@ -27,13 +30,14 @@ internal static partial class WitnessAddress
     }
 
     /// <summary>
-    /// Each side of a network partition has its own link-local addresses, and clouds serve credentials at one.
+    /// Whether an address is link-local. Such addresses are rejected, because each side of a network partition has its
+    /// own, and cloud providers serve credentials at one.
     /// </summary>
     public static bool IsLinkLocal(IPAddress address) =>
         address.IsIPv6LinkLocal
         || (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).GetAddressBytes() is [169, 254, _, _];
 
-    /// <summary>The address without credentials and query, because the status is public.</summary>
+    /// <summary>Returns the address without credentials and query, because the status is public.</summary>
     public static string Shown(string witness) => Secrets().Replace(witness, "");
 
     [GeneratedRegex(@"(?<=//)[^/]*@|\?.*")]

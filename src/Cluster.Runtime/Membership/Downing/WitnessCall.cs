@@ -2,39 +2,43 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Asks a witness once.</summary>
+/// <summary>
+/// Probes a witness once. A witness is an external system that a side of a network partition must reach in order to
+/// survive.
+/// </summary>
 internal static class WitnessCall
 {
-    private static readonly TimeSpan Within = TimeSpan.FromSeconds(5);
-    private static readonly HttpClient Http = Outbound.Client(Within);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(5);
+    private static readonly HttpClient Http = Outbound.Client(ProbeTimeout);
 
     /// <summary>
-    /// Whether the witness counts, and the result in our own words. Nothing that a witness sends reaches a log.
+    /// Returns whether the witness was reached, and a description of the result. The description never contains what
+    /// the witness sent, so that none of it reaches a log.
     /// </summary>
-    public static async Task<(bool IsSeen, string Answer)> AskAsync(string witness, CancellationToken stop)
+    public static async Task<(bool IsSeen, string Description)> AskAsync(string witness, CancellationToken stop)
     {
         if (WitnessAddress.IsStore(witness))
             return (true, "counts for every node that reaches it");
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Within);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeout.CancelAfter(ProbeTimeout);
         try
         {
             var url = new Uri(witness);
-            // A file share that hangs blocks only one thread, because it is not asked again before it answers.
+            // A hanging file share blocks only one thread, because it is not probed again before this call returns.
             if (url.IsFile)
                 return await Task.Run(() => Path.Exists(url.LocalPath), stop).ConfigureAwait(false)
                     ? (true, "it is there")
-                    : (false, "it is not there");
+                    : (false, "the file does not exist");
             if (url.Scheme == "tcp")
             {
                 using var connection = await Outbound
-                    .ConnectAsync(url.IdnHost, url.Port, limit.Token)
+                    .ConnectAsync(url.IdnHost, url.Port, timeout.Token)
                     .ConfigureAwait(false);
                 return (true, "connected");
             }
-            using var answer = await Http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, limit.Token)
+            using var response = await Http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, timeout.Token)
                 .ConfigureAwait(false);
-            return ((int)answer.StatusCode is >= 200 and < 500, $"status {(int)answer.StatusCode}");
+            return ((int)response.StatusCode is >= 200 and < 500, $"status {(int)response.StatusCode}");
         }
         catch (Exception cause)
             when (cause
@@ -45,18 +49,18 @@ internal static class WitnessCall
                         or ArgumentException
             )
         {
-            return (
-                false,
-                cause switch
-                {
-                    OperationCanceledException => $"no answer within {Within.TotalSeconds} s",
-                    HttpRequestException
-                    {
-                        HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError)
-                    } http => $"no proper answer ({http.HttpRequestError})",
-                    _ => cause.Message,
-                }
-            );
+            return (false, DescribeFailure(cause));
         }
     }
+
+    private static string DescribeFailure(Exception cause) =>
+        cause switch
+        {
+            OperationCanceledException => $"no answer within {ProbeTimeout.TotalSeconds} s",
+            HttpRequestException
+            {
+                HttpRequestError: not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError)
+            } http => $"no proper answer ({http.HttpRequestError})",
+            _ => cause.Message,
+        };
 }

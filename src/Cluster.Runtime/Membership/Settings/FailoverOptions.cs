@@ -7,17 +7,24 @@ namespace ActorCluster.Controller;
 public sealed class FailoverOptions
 {
     /// <summary>
-    /// If false, a controller whose node is lost or stops waits for that node or for a manual switch. Rooms still fail over.
+    /// If false, a controller whose node is lost or stops waits for that node or for a manual switch. Rooms still fail
+    /// over.
     /// </summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>If false, a controller whose node stops gracefully waits for that node or for a manual switch.</summary>
+    /// <summary>
+    /// If false, a controller whose node stops gracefully waits for that node or for a manual switch.
+    /// </summary>
     public bool AtShutdown { get; set; } = true;
 
-    /// <summary>For controllers that name no hosts: nodes in order of preference, separated by commas. Others follow by age.</summary>
+    /// <summary>
+    /// For controllers that name no hosts: nodes in order of preference, separated by commas. Others follow by age.
+    /// </summary>
     public string Prefer { get; set; } = "";
 
-    /// <summary>For controllers that name no hosts and no other mode than <see cref="SingletonMode.Sticky"/>.</summary>
+    /// <summary>
+    /// The mode of controllers that name no hosts and have kept the default mode, <see cref="SingletonMode.Sticky"/>.
+    /// </summary>
     public SingletonMode Mode { get; set; } = SingletonMode.Sticky;
 
     /// <summary>
@@ -28,12 +35,13 @@ public sealed class FailoverOptions
 
     private (TimeOnly From, TimeOnly To)? Window =>
         Hours.Split(['-', '–'], StringSplitOptions.TrimEntries) is [var first, var last]
-        && Time(first) is { } from
-        && Time(last) is { } to
+        && ParseTime(first) is { } from
+        && ParseTime(last) is { } to
         && from != to
             ? (from, to)
             : null;
 
+    /// <summary>Whether the time of day is within <see cref="Hours"/>, or no hours are set.</summary>
     internal bool GivesBackAt(TimeOnly now) => Window is not var (from, to) || now.IsBetween(from, to);
 
     internal IEnumerable<string> Faults()
@@ -44,15 +52,13 @@ public sealed class FailoverOptions
             yield return $"Cluster:Failover:Prefer is '{Prefer}'; give names of nodes, separated by commas.";
     }
 
-    private static TimeOnly? Time(string text) =>
-        text is "24" or "24:00" ? TimeOnly.MinValue
-        : TimeOnly.TryParseExact(
-            text,
-            ["H:mm", "H.mm", "%H", "H:mm:ss"],
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var time
-        )
+    private static TimeOnly? ParseTime(string text)
+    {
+        if (text is "24" or "24:00")
+            return TimeOnly.MinValue;
+        string[] formats = ["H:mm", "H.mm", "%H", "H:mm:ss"];
+        return TimeOnly.TryParseExact(text, formats, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
             ? time
-        : null;
+            : null;
+    }
 }

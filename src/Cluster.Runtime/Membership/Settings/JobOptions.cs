@@ -1,19 +1,22 @@
 namespace ActorCluster.Jobs;
 
-/// <summary>Where jobs run and for how long. All nodes share these settings, which can be changed at run time.</summary>
+/// <summary>
+/// Where jobs run and for how long. All nodes share these settings, which can be changed at run time.
+/// </summary>
 public sealed class JobOptions
 {
     /// <summary>If false, all jobs run on the controller's node.</summary>
     public bool EnableLoadbalance { get; set; } = true;
 
     /// <summary>
-    /// How many concurrent jobs stay on the controller's node before other nodes get any, 0 to 1,000. With 0, it runs only jobs
-    /// that no other node can run.
+    /// How many concurrent jobs stay on the controller's node before other nodes get any, 0 to 1,000. With 0, it runs
+    /// only jobs that no other node can run.
     /// </summary>
     public int ControllerRequestSize { get; set; }
 
     /// <summary>
-    /// Only job kinds whose average run time is below this many milliseconds stay on the controller's node; 0 means all kinds.
+    /// Only job kinds whose average run time is below this many milliseconds stay on the controller's node; 0 means all
+    /// kinds.
     /// </summary>
     public int ControllerThreshold { get; set; }
 
@@ -30,7 +33,8 @@ public sealed class JobOptions
     public int QueueMax { get; set; } = 100_000;
 
     /// <summary>
-    /// How many of the newest completed jobs stay in the job table; as many failed and cancelled ones stay too. 100 to 1,000,000.
+    /// How many of the newest completed jobs stay in the job table; as many failed and cancelled ones stay too. 100 to
+    /// 1,000,000.
     /// </summary>
     public int Keep { get; set; } = 100_000;
 

@@ -7,8 +7,8 @@ using ActorCluster.Settings;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// The settings that all nodes share, and that change while they run. They never include a path, a program or an
-/// address, so write access to the database does not allow running code.
+/// The settings that all nodes share, and that operators can change while the nodes run. They never include a path, a
+/// program or an address, so write access to the database does not allow running code.
 /// </summary>
 internal sealed class LiveOptions
 {
@@ -21,15 +21,15 @@ internal sealed class LiveOptions
 
     public JobOptions Jobs { get; set; } = new();
 
-    /// <summary>By the node's name.</summary>
+    /// <summary>The modes of nodes, by node name. A node without an entry is a worker.</summary>
     public Dictionary<string, NodeMode> Modes { get; set; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Shards of rooms that an operator has moved, and to which node.</summary>
+    /// <summary>The shards of rooms that an operator has pinned to a node: the node's name by shard id.</summary>
     public Dictionary<string, string> Pins { get; set; } = [];
 
     public IEnumerable<string> NodeNames => [.. Modes.Keys, .. Pins.Values, .. CommaList.Split(Failover.Prefer)];
 
-    /// <summary>What a node's configuration says of them.</summary>
+    /// <summary>Returns the values of these settings in a node's own configuration.</summary>
     public static LiveOptions Of(RuntimeOptions options)
     {
         var own = new LiveOptions

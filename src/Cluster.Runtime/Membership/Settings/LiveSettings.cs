@@ -5,7 +5,10 @@ using Values = System.Collections.Immutable.ImmutableSortedDictionary<string, st
 
 namespace ActorCluster.Membership;
 
-/// <summary>One version of what all nodes share. What operators have set lies over what nodes have brought along.</summary>
+/// <summary>
+/// One version of the settings that all nodes share (<see cref="LiveOptions"/>). It has two layers: the values that
+/// operators have set override the values from the nodes' configurations.
+/// </summary>
 internal sealed class LiveSettings
 {
     public static readonly Values None = Values.Empty.WithComparers(StringComparer.OrdinalIgnoreCase);
@@ -13,11 +16,14 @@ internal sealed class LiveSettings
 
     private const int KeysMax = 2_000;
 
-    public LiveSettings(long version, string cluster, Values configured, Values set)
+    public LiveSettings(long version, string cluster, Values configured, Values overrides)
     {
-        (Version, Cluster, Configured, Set) = (version, cluster, configured, set);
-        Faults = [.. ClusterOptionsBinder.Bind(Options, configured.SetItems(set)), .. Options.Faults()];
-        // A newer release may allow more. A node that runs already goes on, with what it can do.
+        Version = version;
+        Cluster = cluster;
+        Configured = configured;
+        Set = overrides;
+        Faults = [.. ClusterOptionsBinder.Bind(Options, configured.SetItems(overrides)), .. Options.Faults()];
+        // A newer release may allow values that this one does not. A running node then continues with the defaults.
         if (Options.Jobs.Faults().Any())
             Options.Jobs = new();
         if (Options.Failover.Faults().Any())
@@ -26,25 +32,32 @@ internal sealed class LiveSettings
 
     public long Version { get; }
 
-    /// <summary>Id of the cluster whose nodes brought <see cref="Configured"/>.</summary>
+    /// <summary>The id of the cluster whose nodes have supplied <see cref="Configured"/>.</summary>
     public string Cluster { get; }
 
-    /// <summary>From the configuration of the first node that had a value; forgotten when all nodes have ended.</summary>
+    /// <summary>
+    /// The values from the nodes' configurations. The first node that has a value for a key supplies it. They are
+    /// discarded after all nodes have ended.
+    /// </summary>
     public Values Configured { get; }
 
-    /// <summary>By operators; stays until they take it back.</summary>
+    /// <summary>The values that operators have set. They stay until an operator resets them.</summary>
     public Values Set { get; }
 
-    /// <summary>What counts. Nobody changes it.</summary>
+    /// <summary>The effective settings. Callers must not modify them.</summary>
     public LiveOptions Options { get; } = new();
 
-    /// <summary>What this release cannot obey.</summary>
+    /// <summary>One line for each value that is invalid in this release.</summary>
     public ImmutableArray<string> Faults { get; }
 
-    /// <summary>With what a node brings along that has just come in.</summary>
+    /// <summary>
+    /// Returns the settings with the configuration of a node that has just joined; this instance if nothing changes.
+    /// </summary>
     public LiveSettings Joined(string cluster, string node, LiveOptions own)
     {
-        var configured = Said(own).SetItems(cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None);
+        // Earlier values of the same cluster win, except for the joining node's own mode.
+        var earlier = cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None;
+        var configured = NonDefaultValues(own).SetItems(earlier);
         var isSame = configured.SequenceEqual(Configured);
         return isSame && (cluster == Cluster || configured.IsEmpty)
             ? this
@@ -54,71 +67,90 @@ internal sealed class LiveSettings
     /// <summary>
     /// Applies an operator's changes. Null removes the operator's value, or else the one that a node has supplied.
     /// </summary>
-    /// <exception cref="ArgumentException">It cannot be; says why.</exception>
+    /// <exception cref="ArgumentException">A change is invalid; the message says why.</exception>
     public LiveSettings Changed(IEnumerable<KeyValuePair<string, string?>> changes)
     {
-        var (set, configured) = (Set, Configured);
-        foreach (var (typed, value) in changes)
+        var overrides = Set;
+        var configured = Configured;
+        foreach (var (typedKey, value) in changes)
         {
-            var key = KeyOf(typed);
+            var key = NormalizeKey(typedKey);
             if (value is null)
             {
-                if (set.ContainsKey(key))
-                    set = set.Remove(key);
+                if (overrides.ContainsKey(key))
+                    overrides = overrides.Remove(key);
+                else if (configured.ContainsKey(key))
+                    configured = configured.Remove(key);
                 else
-                    configured = configured.ContainsKey(key)
-                        ? configured.Remove(key)
-                        : throw new ArgumentException($"Nobody has set {key}, so there is nothing to take back.");
+                    throw new ArgumentException($"Nobody has set {key}, so there is nothing to take back.");
                 continue;
             }
-            var alone = new LiveSettings(0, "", None, None.Add(key, value));
-            if (!alone.Faults.IsEmpty)
-                throw new ArgumentException(string.Join(' ', alone.Faults));
-            var read = OptionValues
-                .Of(alone.Options)
+            var withOnlyThisValue = new LiveSettings(0, "", None, None.Add(key, value));
+            if (!withOnlyThisValue.Faults.IsEmpty)
+                throw new ArgumentException(string.Join(' ', withOnlyThisValue.Faults));
+            var parsed = OptionValues
+                .Of(withOnlyThisValue.Options)
                 .FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
-            if (int.TryParse(value, out var days) && read.Value == $"{days}.00:00:00")
+            if (int.TryParse(value, out var days) && parsed.Value == $"{days}.00:00:00")
                 throw new ArgumentException(
-                    $"{read.Key} is '{value}', which would be days; give a unit, such as 30s or 30m."
+                    $"{parsed.Key} is '{value}', which would be days; give a unit, such as 30s or 30m."
                 );
-            set = set.SetItem(
-                read.Key ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
-                read.Value
+            overrides = overrides.SetItem(
+                parsed.Key
+                    ?? throw new ArgumentException($"{key} is none of the settings that change while nodes run."),
+                parsed.Value
             );
         }
-        if (set.Count > KeysMax)
-            throw new ArgumentException($"{KeysMax} values are set, as many as are kept; take some back.");
-        return set.SequenceEqual(Set) && configured == Configured ? this : new(Version + 1, Cluster, configured, set);
+        if (overrides.Count > KeysMax)
+            throw new ArgumentException($"{KeysMax} values are set, which is the maximum; reset some.");
+        return overrides.SequenceEqual(Set) && configured == Configured
+            ? this
+            : new(Version + 1, Cluster, configured, overrides);
     }
 
-    /// <summary>By an operator or a node.</summary>
-    public bool IsSet(string typed) => Set.ContainsKey(KeyOf(typed)) || Configured.ContainsKey(KeyOf(typed));
+    /// <summary>Whether an operator or a node's configuration has set the key.</summary>
+    public bool IsSet(string typedKey) =>
+        Set.ContainsKey(NormalizeKey(typedKey)) || Configured.ContainsKey(NormalizeKey(typedKey));
 
-    /// <summary>Why a node of this release may not come in; null where it may.</summary>
-    /// <param name="isAnybodyIn">Else nothing counts that others brought along.</param>
-    public string? Refusal(bool isAnybodyIn) =>
-        !Faults.IsEmpty && (isAnybodyIn ? this : new(Version, "", None, Set)).Faults is { IsEmpty: false } faults
-            ? $"This node cannot obey the cluster's settings, version {Version}: {string.Join(' ', faults)} Start the release that wrote them, or: actorcluster settings reset KEY"
-            : null;
+    /// <summary>Returns why a node of this release must not join with these settings; null if it may.</summary>
+    /// <param name="isAnybodyIn">
+    /// Whether the cluster has members. If it has none, only the operators' values are checked.
+    /// </param>
+    public string? Refusal(bool isAnybodyIn)
+    {
+        if (Faults.IsEmpty)
+            return null;
+        var errors = isAnybodyIn ? Faults : new LiveSettings(Version, "", None, Set).Faults;
+        return errors.IsEmpty
+            ? null
+            : $"This node cannot obey the cluster's settings, version {Version}: "
+                + $"{string.Join(' ', errors)} Start the release that wrote them, or: "
+                + "actorcluster settings reset KEY";
+    }
 
-    /// <summary>Where a node's configuration says something that does not count.</summary>
+    /// <summary>Returns the settings in which a node's configuration differs from the effective values.</summary>
     public ImmutableArray<SettingDifferenceLine> DifferencesTo(LiveOptions own)
     {
-        var counts = None.SetItems(OptionValues.Of(Options));
-        var said = Said(own).SetItems(OptionValues.Of(own).Where(v => Configured.ContainsKey(v.Key))); // A default too, where another node has overruled it.
+        var effective = None.SetItems(OptionValues.Of(Options));
+        // A default value is included too if another node's configuration has overridden it.
+        var ownValues = NonDefaultValues(own).SetItems(OptionValues.Of(own).Where(v => Configured.ContainsKey(v.Key)));
         return
         [
-            .. said.Select(v => new SettingDifferenceLine(v.Key, v.Value, counts.GetValueOrDefault(v.Key, "")))
+            .. ownValues
+                .Select(v => new SettingDifferenceLine(v.Key, v.Value, effective.GetValueOrDefault(v.Key, "")))
                 .Where(d => d.Here != d.Cluster),
         ];
     }
 
-    private static Values Said(LiveOptions own) =>
+    private static Values NonDefaultValues(LiveOptions own) =>
         None.SetItems(OptionValues.Of(own).Except(OptionValues.Of(new LiveOptions())));
 
-    private static string KeyOf(string typed) =>
-        typed.Trim().Replace("__", ":", StringComparison.Ordinal) is var key
-        && key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase)
-            ? key
-            : $"Cluster:{key}";
+    /// <summary>
+    /// Returns the full key for one that an operator has typed, perhaps with <c>__</c> or without <c>Cluster:</c>.
+    /// </summary>
+    private static string NormalizeKey(string typedKey)
+    {
+        var key = typedKey.Trim().Replace("__", ":", StringComparison.Ordinal);
+        return key.StartsWith("Cluster:", StringComparison.OrdinalIgnoreCase) ? key : $"Cluster:{key}";
+    }
 }

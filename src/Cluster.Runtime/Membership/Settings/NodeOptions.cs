@@ -7,23 +7,24 @@ namespace ActorCluster.Hosting;
 public sealed class NodeOptions
 {
     /// <summary>
-    /// Unique name, 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit; the machine's name by default.
-    /// With <c>WithClusterNode</c>, a '*' at its end becomes eight characters that differ in each process.
+    /// The node's unique name: 1 to 64 letters, digits, '-', '_' and '.', the first a letter or digit. The default is
+    /// the machine's name. With <c>WithClusterNode</c>, a '*' at its end becomes eight characters that differ in each
+    /// process.
     /// </summary>
     public string Name { get; set; } = Environment.MachineName;
 
-    /// <summary><c>host:port</c> at which other nodes reach this one; port 0 takes a free one.</summary>
+    /// <summary>The <c>host:port</c> at which other nodes reach this one. Port 0 selects a free port.</summary>
     public string Link { get; set; } = "127.0.0.1:0";
 
     /// <summary>
-    /// <c>host:port</c> on which this node listens, if that is not <see cref="Link"/>: <c>0.0.0.0:8091</c> in a container whose port
-    /// is mapped, for example. Empty by default.
+    /// The <c>host:port</c> on which this node listens, if that differs from <see cref="Link"/>, such as
+    /// <c>0.0.0.0:8091</c> in a container whose port is mapped. Empty by default.
     /// </summary>
     public string Bind { get; set; } = "";
 
     /// <summary>
-    /// The URL at which clients reach this node. If it is empty, a node with a gateway takes the first address that its web server
-    /// listens on (<c>urls</c>), and names the other nodes only to clients that came by that address.
+    /// The URL at which clients reach this node. If it is empty, a node with a gateway takes the first address that its
+    /// web server listens on (<c>urls</c>), and names the other nodes only to clients that came by that address.
     /// </summary>
     public string Clients { get; set; } = "";
 
@@ -31,26 +32,30 @@ public sealed class NodeOptions
     public NodeMode Mode { get; set; }
 
     /// <summary>
-    /// If true, the node announces no local network address for clients or media, and is the last choice for controllers.
+    /// If true, the node announces no local network address for clients or media, and is the last choice for
+    /// controllers.
     /// </summary>
     public bool DisableLan { get; set; }
 
     /// <summary>The clock of rooms, presence, retention, diagnostics, jobs and backups, which tests replace.</summary>
     /// <remarks>
-    /// It is never the application's <see cref="TimeProvider"/>, which may stand still. Heartbeats, leases, terms and the time limits of calls
-    /// use real time, because other processes and Akka's failure detector rely on them.
+    /// It is never the application's <see cref="TimeProvider"/>, which may stand still. Heartbeats, leases, terms and
+    /// the time limits of calls use real time, because other processes and Akka's failure detector rely on them.
     /// </remarks>
     internal TimeProvider Clock { get; set; } = TimeProvider.System;
 
-    /// <summary>An imported file lists <see cref="Clients"/> as an address for clients, so it is announced even if it is one of a local network.</summary>
+    /// <summary>
+    /// Whether an imported file lists <see cref="Clients"/> as an address for clients. It is then announced even if it
+    /// is a local network address.
+    /// </summary>
     internal bool IsListed { get; set; }
 
     /// <summary>Roles of the node's actor system, separated by commas.</summary>
     public string Roles { get; set; } = "";
 
     /// <summary>
-    /// The node's zone, or empty for none. A zone is a group of nodes with a fast network between them; <c>Placement:Links</c>
-    /// sets the bandwidth between zones.
+    /// The node's zone, or empty for none. A zone is a group of nodes with a fast network between them;
+    /// <c>Placement:Links</c> sets the bandwidth between zones.
     /// </summary>
     public string Zone { get; set; } = "";
 
@@ -58,8 +63,9 @@ public sealed class NodeOptions
     public double Capacity { get; set; } = 1;
 
     /// <summary>
-    /// How long the database may be continuously unavailable before this node's process exits with code 76, so that a supervisor
-    /// restarts it and it may reach the database by another route. 1 s to 30 days; 0, the default, waits indefinitely.
+    /// How long the database may be continuously unavailable before this node's process exits with code 76, so that a
+    /// supervisor restarts it and it may reach the database by another route. 1 s to 30 days; 0, the default, waits
+    /// indefinitely.
     /// </summary>
     public TimeSpan FrozenMax { get; set; } = TimeSpan.Zero;
 
@@ -68,11 +74,13 @@ public sealed class NodeOptions
         if (!PlainName.Is(Name))
             yield return $"Cluster:Node:Name is '{Name}'; {PlainName.Mend}.";
         if (Clients.Length > 0 && !IsWebUrl(Clients))
-            yield return $"Cluster:Node:Clients is '{Clients}'; give an http or https URL, for example http://camserver1:8080.";
+            yield return $"Cluster:Node:Clients is '{Clients}'; "
+                + "give an http or https URL, for example http://camserver1:8080.";
         if (Capacity is not (>= 0.01 and <= 100))
             yield return $"Cluster:Node:Capacity is {Capacity}; give 0.01 to 100.";
         if (FrozenMax != TimeSpan.Zero && (FrozenMax < TimeSpan.FromSeconds(1) || FrozenMax > TimeSpan.FromDays(30)))
-            yield return $"Cluster:Node:FrozenMax is {FrozenMax}; give 1 second to 30 days, for example 00:05:00, or 0 for no limit.";
+            yield return $"Cluster:Node:FrozenMax is {FrozenMax}; "
+                + "give 1 second to 30 days, for example 00:05:00, or 0 for no limit.";
     }
 
     internal static bool IsWebUrl(string text) =>

@@ -6,7 +6,9 @@ using ActorCluster.Jobs;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The keys of the section <c>Cluster</c> that membership and controllers read. <c>ClusterOptions</c> documents them.</summary>
+/// <summary>
+/// The keys of the section <c>Cluster</c> that membership and controllers read. <c>ClusterOptions</c> documents them.
+/// </summary>
 internal sealed class RuntimeOptions
 {
     public NodeOptions Node { get; set; } = new();
@@ -33,8 +35,9 @@ internal sealed class RuntimeOptions
             .. Store.Faults(),
             .. Failover.Faults(),
             .. Jobs.Faults(),
-            .. from twice in HostList.CountBy(name => name)
-            where twice.Value > 1
-            select $"Cluster:Hosts is '{Hosts}', which has '{twice.Key}' {twice.Value} times; name each node once.",
+            .. from duplicate in HostList.CountBy(name => name)
+            where duplicate.Value > 1
+            select $"Cluster:Hosts is '{Hosts}', which has '{duplicate.Key}' {duplicate.Value} times; "
+                + "name each node once.",
         ];
 }

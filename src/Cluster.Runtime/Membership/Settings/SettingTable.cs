@@ -5,7 +5,11 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Membership;
 
-/// <summary>The one row that holds <see cref="LiveSettings"/>.</summary>
+/// <summary>Reads and writes the single row that holds the cluster's <see cref="LiveSettings"/>.</summary>
+/// <remarks>
+/// The column <c>configured</c> has the values from the nodes' configurations, and <c>ordered</c> those that operators
+/// have set. Both are JSON objects.
+/// </remarks>
 internal sealed class SettingTable(StoreAddress store, StoreSession db)
 {
     public const string Name = "ac_setting";
@@ -16,27 +20,36 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
-                    one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, cluster TEXT NOT NULL, configured TEXT NOT NULL, ordered TEXT NOT NULL)
+                    one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, cluster TEXT NOT NULL,
+                    configured TEXT NOT NULL, ordered TEXT NOT NULL)
                 """,
             $"INSERT INTO {store.Table(Name)} VALUES(1, 1, '', '{{}}', '{{}}') ON CONFLICT DO NOTHING",
         ];
 
     public Task<LiveSettings> ReadAsync() => ReadAsync("");
 
-    /// <summary>What an operator wants, as <see cref="ChangeAsync"/>.</summary>
-    /// <exception cref="ArgumentException">It cannot be, or would leave the members without a node for rooms or for clients.</exception>
+    /// <summary>
+    /// Validates and applies an operator's changes, and returns the resulting settings. Call it inside a transaction.
+    /// </summary>
+    /// <exception cref="ArgumentException">
+    /// A change is invalid, or would leave no member for rooms or for clients.
+    /// </exception>
     public async Task<LiveSettings> OrderAsync(Func<LiveSettings, IEnumerable<KeyValuePair<string, string?>>> changes)
     {
         var members = await db.ReadAsync(
                 row => (Name: row.GetString(0), Drains: !row.IsDBNull(1)),
-                $"SELECT name, empty_by FROM {store.Table("ac_life")} LEFT JOIN {store.Table("ac_drain")} ON life = id WHERE state = 'In'"
+                $"""
+                SELECT name, empty_by
+                FROM {store.Table("ac_life")} LEFT JOIN {store.Table("ac_drain")} ON life = id
+                WHERE state = 'In'
+                """
             )
             .ConfigureAwait(false);
         return await ChangeAsync(live =>
             {
                 var next = live.Changed(changes(live));
                 foreach (var (mode, lacking) in new[] { (NodeMode.FrontEnd, "rooms"), (NodeMode.BackEnd, "clients") })
-                    if (All(next, mode) && !All(live, mode))
+                    if (AreAllMembersIn(next, mode) && !AreAllMembersIn(live, mode))
                         throw new ArgumentException(
                             $"No node would be left for {lacking}. Start one, or change another's mode or drain first."
                         );
@@ -44,13 +57,16 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
             })
             .ConfigureAwait(false);
 
-        bool All(LiveSettings settings, NodeMode mode) =>
+        // A draining node hosts no rooms, so it counts as a front end.
+        bool AreAllMembersIn(LiveSettings settings, NodeMode mode) =>
             members.TrueForAll(m =>
                 settings.Options.Modes.GetValueOrDefault(m.Name) == mode || (m.Drains && mode == NodeMode.FrontEnd)
             );
     }
 
-    /// <summary>Inside a transaction; returns what counts afterwards.</summary>
+    /// <summary>
+    /// Locks the row, applies a change, and returns the resulting settings. Call it inside a transaction.
+    /// </summary>
     public async Task<LiveSettings> ChangeAsync(Func<LiveSettings, LiveSettings> change)
     {
         var before = await ReadAsync(store.Sql.ForUpdate).ConfigureAwait(false);
@@ -58,31 +74,35 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
         if (after == before)
             return after;
         await db.RunAsync(
-                $"UPDATE {_table} SET version = @version, cluster = @cluster, configured = @configured, ordered = @ordered",
+                $"""
+                UPDATE {_table}
+                SET version = @version, cluster = @cluster, configured = @configured, ordered = @ordered
+                """,
                 ("version", after.Version),
                 ("cluster", after.Cluster),
-                ("configured", Text(after.Configured)),
-                ("ordered", Text(after.Set))
+                ("configured", ToJson(after.Configured)),
+                ("ordered", ToJson(after.Set))
             )
             .ConfigureAwait(false);
         return after;
     }
 
-    private async Task<LiveSettings> ReadAsync(string locking) =>
-        (
-            await db.ReadAsync(
-                    row => new LiveSettings(
-                        row.GetInt64(0),
-                        row.GetString(1),
-                        Parse(row.GetString(2)),
-                        Parse(row.GetString(3))
-                    ),
-                    $"SELECT version, cluster, configured, ordered FROM {_table} {locking}"
-                )
-                .ConfigureAwait(false)
-        ).FirstOrDefault() ?? LiveSettings.First;
+    private async Task<LiveSettings> ReadAsync(string lockClause)
+    {
+        var rows = await db.ReadAsync(
+                row => new LiveSettings(
+                    row.GetInt64(0),
+                    row.GetString(1),
+                    Parse(row.GetString(2)),
+                    Parse(row.GetString(3))
+                ),
+                $"SELECT version, cluster, configured, ordered FROM {_table} {lockClause}"
+            )
+            .ConfigureAwait(false);
+        return rows.FirstOrDefault() ?? LiveSettings.First;
+    }
 
-    private static string Text(ImmutableSortedDictionary<string, string> values) =>
+    private static string ToJson(ImmutableSortedDictionary<string, string> values) =>
         new JsonObject(values.Select(v => KeyValuePair.Create(v.Key, (JsonNode?)v.Value))).ToJsonString();
 
     private static ImmutableSortedDictionary<string, string> Parse(string text) =>

@@ -9,22 +9,32 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorCluster.Membership;
 
-/// <summary>Settings of an actor system that uses our downing or leases and nothing else: its section <c>actorcluster</c>, with the keys of a node.</summary>
+/// <summary>
+/// The settings of an actor system that uses only ActorCluster's downing or leases. They come from its HOCON section
+/// <c>actorcluster</c>, which has a node's keys in kebab case.
+/// </summary>
 internal sealed partial class StandaloneOptions
 {
     public StoreOptions Store { get; set; } = new();
 
     public DowningOptions Downing { get; set; } = new();
 
-    /// <exception cref="ConfigurationException">One line for each fault, with the keys as Akka spells them.</exception>
-    public static StandaloneOptions Of(Config config, StoreOptions? ofTheNode = null)
+    /// <summary>Reads and validates the settings.</summary>
+    /// <param name="config">The actor system's configuration.</param>
+    /// <param name="nodeStore">
+    /// The database of the actor system's node, if it has one. It is used if the section names none.
+    /// </param>
+    /// <exception cref="ConfigurationException">
+    /// Settings are invalid. The message has one line for each error, with HOCON keys.
+    /// </exception>
+    public static StandaloneOptions Of(Config config, StoreOptions? nodeStore = null)
     {
         var values = new Dictionary<string, string?>();
         foreach (var section in (string[])[nameof(Store), nameof(Downing)])
         {
-            if (config.GetConfig($"actorcluster.{section.ToLowerInvariant()}") is not { IsEmpty: false } given)
+            if (config.GetConfig($"actorcluster.{section.ToLowerInvariant()}") is not { IsEmpty: false } sectionConfig)
                 continue;
-            foreach (var (key, value) in given.AsEnumerable())
+            foreach (var (key, value) in sectionConfig.AsEnumerable())
             {
                 var name = string.Concat(
                     key.Split('-', StringSplitOptions.RemoveEmptyEntries)
@@ -37,28 +47,34 @@ internal sealed partial class StandaloneOptions
             }
         }
         var options = new StandaloneOptions();
-        var unread = ClusterOptionsBinder
+        var bindErrors = ClusterOptionsBinder
             .Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster"))
             .Faults;
-        if (options.Store.IsEmpty && ofTheNode is not null)
-            options.Store = ofTheNode;
-        string[] faults =
+        if (options.Store.IsEmpty && nodeStore is not null)
+            options.Store = nodeStore;
+        string[] errors =
         [
-            .. unread,
+            .. bindErrors,
             .. options.Store.Faults(),
             .. DowningOptionsValidator.Faults(options.Downing, []),
         ];
-        return faults.Length == 0 ? options : throw new ConfigurationException(Spelled(string.Join('\n', faults)));
+        return errors.Length == 0 ? options : throw new ConfigurationException(Spelled(string.Join('\n', errors)));
     }
 
-    /// <summary>The database of an actor system's leases: its node's, unless the application runs the cluster and names another one.</summary>
+    /// <summary>
+    /// Returns the database for an actor system's leases. That is its node's database, unless the application runs the
+    /// cluster and names another one.
+    /// </summary>
     public static StoreAddress StoreOf(ActorSystem system) =>
         NodeSetup.Of(system)?.Node is { } node
         && (node.OwnsCluster || !system.Settings.Config.HasPath("actorcluster.store"))
             ? node.Store
             : StorePasswordSetup.Apply(system, StoreLocation.Of(Of(system.Settings.Config).Store));
 
-    /// <summary>A text with <c>actorcluster.downing.quorum-size</c> in place of <c>Cluster:Downing:QuorumSize</c>.</summary>
+    /// <summary>
+    /// Rewrites the setting keys in a text as HOCON keys: <c>Cluster:Downing:QuorumSize</c> becomes
+    /// <c>actorcluster.downing.quorum-size</c>.
+    /// </summary>
     public static string Spelled(string text) =>
         Key()
             .Replace(text, key =>
@@ -77,10 +93,10 @@ internal sealed partial class StandaloneOptions
             if (type == typeof(bool))
                 return value.GetBoolean().ToString();
         }
-        catch (Exception unread)
-            when (unread is FormatException or NotSupportedException or OverflowException or ArgumentException)
+        catch (Exception cause)
+            when (cause is FormatException or NotSupportedException or OverflowException or ArgumentException)
         {
-            // The binder says what it should have been.
+            // The text is passed on unchanged, and the binder reports the expected format.
         }
         return value.IsArray() ? string.Join(',', value.GetStringList()) : value.GetString();
     }

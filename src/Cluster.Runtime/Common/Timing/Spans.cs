@@ -1,0 +1,46 @@
+using System.Diagnostics;
+
+namespace ActorCluster.Common;
+
+/// <summary>
+/// Creates tracing spans that follow OpenTelemetry's conventions for RPC and messaging. No span names a user or a room.
+/// The methods return null while there is no listener.
+/// </summary>
+internal static class Spans
+{
+    /// <summary>The name of the activity source, and of the meter.</summary>
+    public const string Name = "ActorCluster";
+
+    private const string System = "actorcluster";
+
+    private static readonly ActivitySource Source = new(Name);
+
+    public static bool AreWanted => Source.HasListeners();
+
+    public static Activity? OfJob(
+        string operation,
+        string kind,
+        Guid id,
+        ActivityKind activityKind,
+        string parent = ""
+    ) =>
+        Start($"{operation} {kind}", activityKind, parent)
+            ?.SetTag("messaging.system", System)
+            .SetTag("messaging.operation.name", operation)
+            .SetTag("messaging.operation.type", operation)
+            .SetTag("messaging.destination.name", kind)
+            .SetTag("messaging.message.id", $"{id}");
+
+    public static Activity? OfCall(string method, ActivityKind activityKind, string parent = "") =>
+        Start(method, activityKind, parent)?.SetTag("rpc.system.name", System).SetTag("rpc.method", method);
+
+    public static void Fail(this Activity span, string type) =>
+        span.SetTag("error.type", type).SetStatus(ActivityStatusCode.Error);
+
+    private static Activity? Start(string name, ActivityKind activityKind, string parent) =>
+        Source.StartActivity(
+            name,
+            activityKind,
+            ActivityContext.TryParse(parent, null, isRemote: true, out var context) ? context : default
+        );
+}

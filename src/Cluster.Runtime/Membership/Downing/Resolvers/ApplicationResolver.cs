@@ -1,0 +1,33 @@
+using ActorCluster.Downing;
+
+namespace ActorCluster.Membership;
+
+/// <summary>
+/// Wraps the application's own split-brain resolver. If that throws or returns an invalid wait, all sides act late, the
+/// larger one first.
+/// </summary>
+internal sealed class ApplicationResolver(ISplitBrainResolver own) : ISplitBrainResolver
+{
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
+
+    public string Name { get; } = $"own:{own.Name}";
+
+    /// <summary>The resolver's first failure; null if there was none.</summary>
+    public string? Fault { get; private set; }
+
+    public TimeSpan? Wait(Side side)
+    {
+        try
+        {
+            var wait = own.Wait(side);
+            if (wait is null || (wait >= TimeSpan.Zero && wait <= WaitMax))
+                return wait;
+            Fault ??= $"The resolver {Name} gave a wait of {wait}; give 0 to {WaitMax}, or null.";
+        }
+        catch (Exception cause)
+        {
+            Fault ??= $"The resolver {Name} threw {cause.GetType().Name}: {cause.Message}";
+        }
+        return 2 * Side.Last + new KeepMajority().Wait(side);
+    }
+}

@@ -1,0 +1,110 @@
+namespace ActorCluster.Membership;
+
+/// <summary>What a starting node does next.</summary>
+internal abstract record JoinStep
+{
+    /// <summary>Join the cluster through this member.</summary>
+    public sealed record Join(Incarnation Member) : JoinStep;
+
+    /// <summary>Bootstrap a new cluster, because there is none.</summary>
+    public sealed record Bootstrap : JoinStep;
+
+    /// <summary>Check again shortly.</summary>
+    public sealed record Wait(string For) : JoinStep;
+
+    /// <summary>Stop, because only an operator can fix the problem.</summary>
+    public sealed record Reject(string Reason) : JoinStep;
+
+    /// <summary>Decides the next step of a starting node.</summary>
+    /// <param name="snapshot">The membership table, after all possible downing.</param>
+    /// <param name="self">The starting incarnation.</param>
+    /// <param name="settings">The settings that all nodes must agree on.</param>
+    /// <param name="secretFingerprints">The fingerprints of the secrets that this node accepts.</param>
+    /// <param name="monitor">What this node has observed of the others.</param>
+    /// <param name="isReachable">Whether a member's actor system replies to this one.</param>
+    public static JoinStep Next(
+        MembershipSnapshot snapshot,
+        Incarnation self,
+        SharedSettings settings,
+        IReadOnlyCollection<string> secretFingerprints,
+        PeerMonitor monitor,
+        Func<Incarnation, bool> isReachable
+    )
+    {
+        var sameName = snapshot.Incarnations.FirstOrDefault(row =>
+            row.Id != self.Id && row.Name == self.Name && row.State != IncarnationState.Down
+        );
+        if (sameName is not null)
+        {
+            // A heartbeat after two seconds shows that the other node is running. Before that, its process may just be
+            // ending.
+            var isRunning =
+                monitor.InStateFor(sameName) >= TimeSpan.FromSeconds(2)
+                && monitor.SilentFor(sameName) < TimeSpan.FromSeconds(2);
+            return isRunning
+                ? new Reject(
+                    $"Cluster:Node:Name is '{self.Name}', the name of a node that runs at {sameName.Address}. "
+                        + "Stop that node, or give this one another name."
+                )
+                : new Wait($"the node that was called '{self.Name}' before has not ended yet");
+        }
+        var members = snapshot.Members.ToList();
+        if (members.Count == 0)
+        {
+            var bootstrapping = snapshot.Incarnations.FirstOrDefault(row =>
+                row.State == IncarnationState.Bootstrapping && row.Id != self.Id
+            );
+            return bootstrapping is null ? new Bootstrap() : new Wait($"{bootstrapping.Name} is making the cluster");
+        }
+        // A copied database lists members that run on the original. They would admit this node, which would then write
+        // their rooms to the copy.
+        if (!members.Exists(monitor.HasHeartbeat))
+        {
+            members.ForEach(member => isReachable(member)); // Starts the probes, so that they connect in the meantime.
+            return new Wait($"no heartbeat of {members[0].Name} or another member has arrived in the database yet");
+        }
+
+        if (!secretFingerprints.Contains(snapshot.SecretFingerprint))
+            return new Reject(
+                $"Cluster:Secret of this node is not that of {members[0].Name}, which runs. "
+                    + "Give all nodes of a cluster the same secret."
+            );
+        if (settings.DifferenceTo(snapshot.Settings) is { } difference)
+            return new Reject(difference);
+        if (SystemOf(members[0].Address) != SystemOf(self.Address))
+            return new Reject(
+                $"The cluster's actor systems are {SystemOf(members[0].Address)}, "
+                    + $"this node's is {SystemOf(self.Address)}. Give AddAkka the same name on all nodes."
+            );
+        // A node that joins while a member cannot reach it would be downed at once. All members are probed in parallel,
+        // because otherwise the first reply would expire before the last one arrives.
+        return members.FindAll(m => !isReachable(m)) is [var unreachable, ..]
+            ? new Wait(
+                $"{unreachable.Name} does not answer at {unreachable.Address}; a node joins when it reaches all members"
+            )
+            : new Join(members[0]);
+    }
+
+    /// <summary>
+    /// Rejects the last of the configured hosts to start if none of them has the role that votes in a network
+    /// partition. Returns null if a node has the role, or may still start with it.
+    /// </summary>
+    public static Reject? WithoutVoters(
+        MembershipSnapshot snapshot,
+        Incarnation self,
+        string role,
+        IReadOnlyList<string> hosts
+    )
+    {
+        var present = snapshot.Members.Append(self).ToList();
+        var areAllHostsPresent = hosts.Count > 0 && hosts.All(host => present.Exists(row => row.Name == host));
+        return role.Length > 0 && areAllHostsPresent && !present.Exists(row => row.Has(role))
+            ? new Reject(
+                $"Cluster:Downing:Role is '{role}', which none of {string.Join(", ", hosts)} has. "
+                    + "Add it to Cluster:Node:Roles of those that are to vote, or empty the key."
+            )
+            : null;
+    }
+
+    private static string SystemOf(string address) => address[..address.LastIndexOf('@')];
+}

@@ -1,0 +1,44 @@
+namespace ActorCluster.Membership;
+
+/// <summary>
+/// Decides how long a node whose database was moved or copied waits for the members that the database lists. If they
+/// still run on the original, they reply that this database is a copy; see <see cref="DatabaseCopyCheck"/>.
+/// </summary>
+/// <param name="acceptsConnections">
+/// Whether an address accepts TCP connections. The kernel accepts them, however busy either node is.
+/// </param>
+/// <remarks>Not thread-safe.</remarks>
+internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnections)
+{
+    private static readonly TimeSpan WaitMin = TimeSpan.FromSeconds(8);
+
+    /// <summary>
+    /// The wait is limited, because the listener may not be a node at all, or one of 0.2.0, which never replies.
+    /// </summary>
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<long, Task<bool>> _probes = [];
+    private TimeSpan? _beganAt;
+
+    /// <summary>Returns true while a member that has no heartbeat in this database may still reply.</summary>
+    public bool Lasts(MembershipSnapshot snapshot, PeerMonitor monitor, TimeSpan now)
+    {
+        var waited = now - (_beganAt ??= now);
+        if (waited >= WaitMax)
+            return false;
+
+        // A second row with the same address belongs to a node that has moved with the database.
+        var silent = snapshot
+            .Members.Where(member =>
+                !monitor.HasHeartbeat(member)
+                && snapshot.Incarnations.Count(row =>
+                    row.Address == member.Address && row.State != IncarnationState.Down
+                ) == 1
+            )
+            .ToList();
+        foreach (var member in silent.Where(member => !_probes.ContainsKey(member.Id)))
+            _probes[member.Id] = acceptsConnections(member.Address);
+        return waited < WaitMin
+            || silent.Exists(member => _probes[member.Id] is not { IsCompletedSuccessfully: true, Result: false });
+    }
+}

@@ -1,0 +1,169 @@
+using Npgsql;
+
+namespace ActorCluster.Storage;
+
+/// <summary>
+/// All connections of one node to PostgreSQL: one bounded pool for reads, and sessions that are held for one purpose
+/// each. Thread-safe.
+/// </summary>
+/// <remarks>
+/// A host name may resolve to another server at any time, and temporarily to a standby. So each new connection rejects
+/// a read-only server, and the first connection that reaches a different server ends all connections to the previous
+/// one.
+/// </remarks>
+internal sealed class PostgresConnections : IDisposable
+{
+    /// <summary>
+    /// An SQL expression that identifies one run of a server. It changes with each restart, failover, switchover and
+    /// move.
+    /// </summary>
+    public const string ThisServer = "CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
+
+    /// <summary>Selects <see cref="ThisServer"/>, or NULL if the server is read-only.</summary>
+    private const string WritableServerIdSql =
+        $"SELECT CASE WHEN current_setting('transaction_read_only') = 'off' THEN {ThisServer} END";
+
+    /// <summary>
+    /// The limit on statements that have timed out but are still running. Each may occupy a server process, for example
+    /// while it waits for a synchronous standby.
+    /// </summary>
+    private const int AbandonedMax = 32;
+
+    private readonly string _schema;
+    private readonly PostgresSources _sources;
+    private readonly Lazy<PostgresHosts> _hosts;
+    private int _abandonedCount;
+
+    public PostgresConnections(string connectionString, string schema)
+    {
+        _schema = schema;
+        Login = new PostgresLogin(connectionString);
+        _sources = new PostgresSources(connectionString, Login, InitializePooled);
+        _hosts = new(() =>
+            new PostgresHosts(connectionString, host => _sources.OpenAsync(host, SessionKind.HostProbe))
+        );
+    }
+
+    public PostgresLogin Login { get; }
+
+    public PostgresLookups Lookups { get; } = new();
+
+    /// <summary>
+    /// Whether a read-only server is accepted. The command-line tool sets it, because it may be pointed at a standby on
+    /// purpose. Of several hosts, the primary is still chosen.
+    /// </summary>
+    public bool AcceptsStandby { get; set; }
+
+    private PostgresHosts Hosts => _hosts.Value;
+
+    /// <summary>Opens a session outside the pool, on the host that accepts writes.</summary>
+    /// <exception cref="NpgsqlException">No host accepts writes.</exception>
+    public async Task<StoreSession> OpenAsync(SessionKind kind)
+    {
+        if (Volatile.Read(ref _abandonedCount) >= AbandonedMax)
+            throw new NpgsqlException($"{AbandonedMax} statements still wait for the database's answer.");
+        if (Hosts.Current is { HasFailed: false } known)
+        {
+            try
+            {
+                return await OpenAsync(known, kind).ConfigureAwait(false);
+            }
+            catch (Exception cause) when (Hosts.AreSeveral && StoreErrors.IsOfTheStore(cause))
+            {
+                // The search below probes this host again, and reports why no host can be used.
+                known.HasFailed = true;
+            }
+        }
+
+        return await OpenAsync(await Hosts.FindAsync().ConfigureAwait(false), kind).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the pool, and a token that is cancelled when another host replaces the pool's host.</summary>
+    public async ValueTask<(NpgsqlDataSource Pool, CancellationToken Replaced)> PoolAsync()
+    {
+        var host = Hosts.Current ?? await Hosts.FindAsync().ConfigureAwait(false);
+        return (_sources.Of(host.Host, SessionKind.Pooled), host.Left);
+    }
+
+    /// <summary>
+    /// Returns an unopened connection of the pool, for Akka's journal. It normally does not block, because a node has
+    /// found its host before the journal starts.
+    /// </summary>
+    public NpgsqlConnection FromPool()
+    {
+        var host = Hosts.Current ?? Hosts.FindAsync().GetAwaiter().GetResult();
+        return _sources.Of(host.Host, SessionKind.Pooled).CreateConnection();
+    }
+
+    /// <summary>Closes the pool's connections. It opens new ones if it is used again.</summary>
+    public void Dispose() => _sources.Dispose();
+
+    private async Task<StoreSession> OpenAsync(PostgresHosts.Choice host, SessionKind kind)
+    {
+        var connection = await _sources.OpenAsync(host.Host, kind).ConfigureAwait(false);
+        var opening = CreateSession(host.Left);
+        try
+        {
+            var serverId = await opening.AskAsync(FirstStatement(kind)).ConfigureAwait(false);
+            return CreateSession(Admit(host, serverId));
+        }
+        catch
+        {
+            await opening.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+
+        PostgresSession CreateSession(CancellationToken replaced) =>
+            new(connection, null, kind.StatementSeconds) { Left = replaced, Abandoned = TrackAbandoned };
+    }
+
+    private void InitializePooled(string host, NpgsqlDataSourceBuilder pool)
+    {
+        var firstStatement = FirstStatement(SessionKind.Pooled);
+        var seconds = pool.ConnectionStringBuilder.Timeout;
+        pool.UsePhysicalConnectionInitializer(
+            connection =>
+            {
+                using var command = new NpgsqlCommand(firstStatement, connection);
+                AdmitPooled(command.ExecuteScalar());
+            },
+            async connection =>
+                AdmitPooled(
+                    await new PostgresSession(connection, null, seconds).AskAsync(firstStatement).ConfigureAwait(false)
+                )
+        );
+
+        void AdmitPooled(object? server) =>
+            Admit(
+                Hosts.Current is { } current && current.Host == host
+                    ? current
+                    : throw new NpgsqlException(PostgresSession.TakenOver),
+                server
+            );
+    }
+
+    private string FirstStatement(SessionKind kind) => $"{WritableServerIdSql}; {kind.SetupOf(_schema)}";
+
+    /// <summary>
+    /// Checks the result of <see cref="WritableServerIdSql"/> on a new connection. Returns a token that is cancelled
+    /// when another server replaces that one.
+    /// </summary>
+    /// <exception cref="NpgsqlException">The server is read-only.</exception>
+    private CancellationToken Admit(PostgresHosts.Choice host, object? queryResult)
+    {
+        if (AcceptsStandby && !Hosts.AreSeveral)
+            return host.Left;
+        if (queryResult is not long server)
+            throw new NpgsqlException(PostgresHosts.ReadOnly);
+        var (replaced, hasChanged) = host.Reached(server);
+        if (hasChanged)
+            _sources.Of(host.Host, SessionKind.Pooled).Clear();
+        return replaced;
+    }
+
+    private void TrackAbandoned(Task abandoned)
+    {
+        Interlocked.Increment(ref _abandonedCount);
+        abandoned.ContinueWith(_ => Interlocked.Decrement(ref _abandonedCount), TaskScheduler.Default);
+    }
+}

@@ -1,0 +1,61 @@
+using System.Data.Common;
+using System.Diagnostics;
+using Npgsql;
+
+namespace ActorCluster.Storage;
+
+/// <summary>
+/// Runs lookups (<see cref="StoreStatement.IsLookup"/>) as prepared statements, because planning one takes longer than
+/// running it. Thread-safe.
+/// </summary>
+internal sealed class PostgresLookups
+{
+    /// <summary>
+    /// Forces a generic plan. That plan serves all parameter values, so it must not read all of a room's rows into a
+    /// bitmap. Both settings last only for the lookup.
+    /// </summary>
+    private const string PlannerSettings =
+        "SELECT set_config('plan_cache_mode', 'force_generic_plan', true), "
+        + "set_config('enable_bitmapscan', 'off', true)";
+
+    /// <summary>The server processes whose plans were made after <see cref="_renewedAt"/>.</summary>
+    private readonly HashSet<int> _renewed = [];
+    private long _renewedAt = Stopwatch.GetTimestamp();
+
+    /// <summary>
+    /// How often plans are discarded. A plan that was made for a small table scans all of it, and PostgreSQL would keep
+    /// it until the table is next analysed.
+    /// </summary>
+    public TimeSpan PlansKeptFor { get; set; } = TimeSpan.FromSeconds(10);
+
+    public async Task<T> RunAsync<T>(NpgsqlDataSource pool, StoreStatement statement, Func<DbDataReader, Task<T>> read)
+    {
+        await using var connection = await pool.OpenConnectionAsync().ConfigureAwait(false);
+        if (ShouldDiscardPlans(connection.ProcessID))
+        {
+            await using var discard = new NpgsqlCommand("DISCARD PLANS", connection);
+            await discard.ExecuteNonQueryAsync().ConfigureAwait(false);
+        }
+
+        await using var command = connection.CreateCommand();
+        (statement with { Sql = $"{PlannerSettings}; {statement.Sql}" }).Fill(command);
+        await command.PrepareAsync().ConfigureAwait(false); // Without a round trip if the connection has it already.
+        await using var reader = await command.ExecuteReaderAsync().ConfigureAwait(false);
+        await reader.NextResultAsync().ConfigureAwait(false);
+        return await read(reader).ConfigureAwait(false);
+    }
+
+    private bool ShouldDiscardPlans(int backend)
+    {
+        lock (_renewed)
+        {
+            if (Stopwatch.GetElapsedTime(_renewedAt) >= PlansKeptFor)
+            {
+                _renewed.Clear();
+                _renewedAt = Stopwatch.GetTimestamp();
+            }
+
+            return _renewed.Add(backend);
+        }
+    }
+}

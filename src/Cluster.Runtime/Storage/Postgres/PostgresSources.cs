@@ -1,0 +1,159 @@
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using Npgsql;
+
+namespace ActorCluster.Storage;
+
+/// <summary>
+/// Npgsql's data sources, one for each host and kind of session. Only <see cref="SessionKind.Pooled"/> has a pool.
+/// Thread-safe.
+/// </summary>
+/// <remarks>
+/// Connections that are created from a connection string would leave one data source in a static table of Npgsql for
+/// each password that was ever used.
+/// </remarks>
+/// <param name="connectionString">The connection string, with all hosts.</param>
+/// <param name="login">Provides the current user name and password.</param>
+/// <param name="initializePooled">Sets up the statement that each new connection of a host's pool runs first.</param>
+internal sealed class PostgresSources(
+    string connectionString,
+    PostgresLogin login,
+    Action<string, NpgsqlDataSourceBuilder> initializePooled
+) : IDisposable
+{
+    /// <summary>
+    /// The default size of the pool. Including their dedicated sessions, five nodes stay below PostgreSQL's default of
+    /// 100 connections.
+    /// </summary>
+    public const int PoolSize = 8;
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<(string Host, SessionKind Kind), (string? User, NpgsqlDataSource Source)> _sources = [];
+
+    /// <summary>
+    /// Returns the data source for a host and a kind of session. It is rebuilt if the user name has changed.
+    /// </summary>
+    public NpgsqlDataSource Of(string host, SessionKind kind)
+    {
+        var user = login.User;
+        lock (_lock)
+        {
+            if (_sources.TryGetValue((host, kind), out var known) && known.User == user)
+                return known.Source;
+            var source = Build(host, kind, user);
+            _sources[(host, kind)] = (user, source);
+            known.Source?.Dispose();
+            return source;
+        }
+    }
+
+    /// <summary>Opens a connection outside the pool.</summary>
+    public async Task<NpgsqlConnection> OpenAsync(string host, SessionKind kind)
+    {
+        login.Refresh();
+        try
+        {
+            return await Of(host, kind).OpenConnectionAsync().ConfigureAwait(false);
+        }
+        catch (NpgsqlException cause)
+            when (PostgresHostName.IsSocket(host)
+                && cause.InnerException is SocketException { SocketErrorCode: SocketError.AddressNotAvailable }
+            )
+        {
+            // The message of .NET would be the misleading "Cannot assign requested address".
+            throw new NpgsqlException($"{cause.Message}: there is no such socket");
+        }
+        catch (Exception cause)
+            when (cause
+                    is CryptographicException
+                        or UnauthorizedAccessException
+                        or FileNotFoundException
+                        or DirectoryNotFoundException
+            )
+        {
+            throw new NpgsqlException(
+                "A certificate, key or password file of the connection string cannot be read",
+                cause
+            );
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_lock)
+        {
+            foreach (var (_, source) in _sources.Values)
+                source.Dispose();
+            _sources.Clear();
+        }
+    }
+
+    /// <summary>
+    /// Enables TCP keep-alive, which keeps firewalls from dropping an idle connection, and ends a connection whose
+    /// server has vanished.
+    /// </summary>
+    private static void EnableKeepAlive(NpgsqlConnectionStringBuilder settings)
+    {
+        settings.TcpKeepAlive = true;
+        if (settings.TcpKeepAliveTime == 0)
+            settings.TcpKeepAliveTime = 15;
+        if (settings.TcpKeepAliveInterval == 0)
+            settings.TcpKeepAliveInterval = 5;
+    }
+
+    private NpgsqlDataSource Build(string host, SessionKind kind, string? user)
+    {
+        var builder = new NpgsqlDataSourceBuilder(connectionString);
+        var settings = builder.ConnectionStringBuilder;
+        SetHost(settings, host);
+        settings.Username = user;
+        settings.Enlist = false;
+        // The search path is set in the session, because PgBouncer rejects it as a startup parameter.
+        settings.Remove("Search Path");
+
+        // A Unix socket rejects the options of TCP.
+        if (host.Split(',', StringSplitOptions.TrimEntries).Any(PostgresHostName.IsSocket))
+            settings.TcpKeepAliveTime = settings.TcpKeepAliveInterval = 0;
+        else if (kind.IsProbed)
+            EnableKeepAlive(settings);
+
+        settings.Pooling = kind == SessionKind.Pooled;
+        if (settings.Pooling)
+        {
+            settings.NoResetOnClose = true; // A reset would undo the session's settings.
+            if (!settings.ShouldSerialize("Maximum Pool Size"))
+                settings.MaxPoolSize = Math.Max(PoolSize, settings.MinPoolSize);
+            initializePooled(host, builder);
+        }
+        else
+        {
+            settings.KeepAlive = 0;
+            settings.Timeout = kind.ConnectSeconds;
+            settings.CommandTimeout = 0; // On a timeout Npgsql would cancel the statement; see PostgresSession.
+            settings.ApplicationName = kind.Name;
+        }
+
+        if (!login.HasChangingPassword)
+            return builder.Build();
+        settings.Password = settings.Passfile = null; // Npgsql accepts a password provider only without these.
+        return builder
+            .UsePasswordProvider(
+                _ => login.PasswordAsync().GetAwaiter().GetResult()!,
+                async (_, _) => (await login.PasswordAsync().ConfigureAwait(false))!
+            )
+            .Build();
+    }
+
+    private static void SetHost(NpgsqlConnectionStringBuilder settings, string host)
+    {
+        if (host.Contains(',', StringComparison.Ordinal))
+            return;
+        settings.Remove("Target Session Attributes");
+        // If the only host is a socket's folder, it is not split, because its name may end like a port.
+        if (host == settings.Host && PostgresHostName.IsSocket(host) && !PostgresHostName.IsSocketFile(host))
+            return;
+        var (name, port) = PostgresHostName.Split(host);
+        settings.Host = name;
+        settings.Port = port ?? settings.Port;
+    }
+}

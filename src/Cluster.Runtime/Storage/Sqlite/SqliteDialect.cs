@@ -1,0 +1,86 @@
+using System.Text.Json.Nodes;
+
+namespace ActorCluster.Storage;
+
+/// <summary>The SQL fragments for SQLite.</summary>
+internal sealed class SqliteDialect : SqlDialect
+{
+    public static readonly SqliteDialect Instance = new();
+
+    public override string NowMs => "CAST(unixepoch('subsec') * 1000 AS BIGINT)";
+
+    public override string BlobType => "BLOB";
+
+    public override string BigIntType => "INTEGER";
+
+    public override string BooleanType => "INTEGER";
+
+    public override string IdentityKey => "INTEGER PRIMARY KEY";
+
+    public override string ForUpdate => "";
+
+    public override string ForKeyShare => "";
+
+    public override string Bytewise => "";
+
+    public override string Greatest => "max";
+
+    public override string Position => "instr";
+
+    public override string TableNames => "SELECT name FROM sqlite_master WHERE type = 'table'";
+
+    public override string CountNamed => "SELECT count(*) FROM sqlite_master WHERE name = @name";
+
+    public override string UniqueKeyColumns =>
+        """
+            SELECT t.name, i.name, coalesce(c.name, '')
+            FROM sqlite_master t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
+            WHERE t.type = 'table' AND i."unique" AND NOT i.partial
+            UNION ALL
+            SELECT t.name, '', c.name
+            FROM sqlite_master t, pragma_table_info(t.name) c
+            WHERE t.type = 'table' AND c.pk > 0
+            """;
+
+    public override string Table(string schema, string name) => name;
+
+    public override string RandomBelow(long bound) => $"abs(random() % {bound})";
+
+    public override string IsFalse(string column) => $"{column} = 0";
+
+    public override string HasBytes(string column, string parameter) => $"instr({column}, @{parameter}) > 0";
+
+    public override string AmongUnlocked(string column, string query) => $"{column} IN ({query})";
+
+    public override string Among(string column, string parameter) =>
+        $"{column} IN (SELECT value FROM json_each(@{parameter}))";
+
+    public override object List(IEnumerable<string> texts) =>
+        new JsonArray([.. texts.Select(text => (JsonNode)text)]).ToJsonString();
+
+    public override string Rows(string parameter, string column) =>
+        $"(SELECT value AS {column} FROM json_each(@{parameter}))";
+
+    public override string KeyRows =>
+        """
+            (SELECT key AS slot, value ->> 0 AS id, value ->> 1 AS number1, value ->> 2 AS number2
+            FROM json_each(@keys))
+            """;
+
+    public override (string Name, object Value)[] Keys(IReadOnlyList<QueryKey> keys) =>
+        [
+            (
+                "keys",
+                new JsonArray([.. keys.Select(key => new JsonArray(key.Id, key.Number1, key.Number2))]).ToJsonString()
+            ),
+        ];
+
+    public override string LookUp(string table, string alias, string condition) =>
+        $"CROSS JOIN {table} {alias} ON {condition}";
+
+    public override string JsonElements(string parameter) => $"json_each(@{parameter})";
+
+    public override IReadOnlyList<string> ReplicateWithoutKey(string table) => [];
+
+    public override IReadOnlyList<StoreStatement> RunAloneOn(string table) => []; // SQLite has one writer at a time.
+}

@@ -1,0 +1,78 @@
+using System.Data.Common;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Storage;
+
+/// <summary>Connects to, reads and migrates a SQLite database.</summary>
+internal sealed class SqliteEngine : StoreEngine
+{
+    public static readonly SqliteEngine Instance = new();
+
+    public override SqlDialect Sql => SqliteDialect.Instance;
+
+    public override bool HasOneWriter => true;
+
+    public static string PathOf(StoreAddress store) =>
+        new SqliteConnectionStringBuilder(store.ConnectionString).DataSource;
+
+    public override string FileOf(StoreAddress store) => PathOf(store);
+
+    public override async Task<StoreSession> OpenAsync(StoreAddress store, SessionKind kind, SqliteOpenMode mode)
+    {
+        var builder = new SqliteConnectionStringBuilder(store.ConnectionString) { Pooling = false, Mode = mode };
+        // The driver's timeout is a second shorter, because SQLite's own wait for a busy file is added to it.
+        var db = new SqliteSession(
+            new SqliteConnection(builder.ConnectionString),
+            null,
+            Math.Max(0, kind.StatementSeconds - 1)
+        );
+        try
+        {
+            db.Connection.Open();
+            SqliteDurability.Apply((SqliteConnection)db.Connection);
+            await db.RunAsync($"PRAGMA busy_timeout = {(kind.StatementSeconds > 0 ? 1_000 : 5_000)}")
+                .ConfigureAwait(false);
+            // Deleted user data must not remain in the file's free space.
+            await db.RunAsync("PRAGMA secure_delete = ON").ConfigureAwait(false);
+            return db;
+        }
+        catch
+        {
+            await db.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    public override int ReadersMax(int? connectionsMax) => 2; // The driver blocks a thread for each.
+
+    public override Task<T> ReadAsync<T>(
+        StoreAddress store,
+        StoreStatement statement,
+        Func<DbDataReader, Task<T>> read
+    ) =>
+        Task.Run(async () =>
+        {
+            await using var connection = new SqliteConnection(store.ConnectionString);
+            connection.Open();
+            SqliteDurability.Apply(connection);
+            return await ExecuteAsync(connection.CreateCommand(), statement, read).ConfigureAwait(false);
+        });
+
+    public override Task<string> IdentityAsync(StoreSession db, StoreAddress store) =>
+        Task.FromResult(StoreLocation.RealPathOf(PathOf(store)));
+
+    public override Task<string> TimelineAsync(StoreSession db) => Task.FromResult("");
+
+    public override async Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(store))!);
+        await using var db = await store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+        await db.RunAsync("PRAGMA journal_mode = WAL; PRAGMA cache_size = -65536").ConfigureAwait(false);
+        return await prepare(db).ConfigureAwait(false);
+    }
+
+    /// <summary>Does nothing, because the transaction already holds the write lock.</summary>
+    public override Task LockSchemaAsync(StoreSession db) => Task.CompletedTask;
+
+    public override Task MigrateAsync(StoreSession db, StoreAddress store, Func<Task> apply) => apply();
+}
