@@ -8,45 +8,54 @@ namespace ActorCluster.Client;
 /// </summary>
 public sealed class ClientConference
 {
-    private static readonly TimeSpan LobbyPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LobbyPollInterval = TimeSpan.FromSeconds(1);
 
     private readonly ClusterClient _client;
+    private readonly CommandSender _sender;
     private readonly string _room;
 
-    internal ClientConference(ClusterClient client, string name) =>
-        (_client, _room, Name) = (client, RoomAddress.Conference(name), name);
+    internal ClientConference(ClusterClient client, CommandSender sender, string name)
+    {
+        _client = client;
+        _sender = sender;
+        _room = RoomAddress.Conference(name);
+        Name = name;
+    }
 
-    /// <summary>Raised for the conference's events after the user has joined: in order, once each and without gaps.</summary>
+    /// <summary>
+    /// Raised for the conference's events after the user has joined: in order, once each and without gaps.
+    /// </summary>
     public event Action<RoomItems>? ItemsReceived;
 
     /// <summary>
-    /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, the server's policy
-    /// rejects them, or they were disconnected for too long (<see cref="ErrorCodes.NotInRoom"/>: join again).
+    /// Raised when the user is no longer in the conference without having left: it ended, a host removed them, the
+    /// server's policy rejects them, or they were disconnected for too long (<see cref="ErrorCodes.NotInRoom"/>: join
+    /// again).
     /// </summary>
     public event Action<RoomEnded>? Ended;
 
     /// <summary>The conference's name.</summary>
     public string Name { get; }
 
-    /// <summary>While <see cref="JoinAsync"/> waits for the conference to open: when it does. Otherwise null.</summary>
+    /// <summary>
+    /// The time at which the conference opens, while <see cref="JoinAsync"/> is waiting for that. Otherwise null.
+    /// </summary>
     public DateTimeOffset? Starts { get; private set; }
 
     /// <summary>Creates the conference with the user as its host. The user still has to join it.</summary>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.RoomExists"/>: a name is used once.</exception>
-    public async Task<long> ScheduleAsync(ConferencePlan? plan = null, CancellationToken cancel = default) =>
-        (
-            await _client
-                .RunAsync(CommandKind.Schedule, _room, new() { Plan = plan ?? new ConferencePlan() }, cancel)
-                .ConfigureAwait(false)
-        ).Seq;
+    /// <exception cref="CommandRefusedException">
+    /// For example <see cref="ErrorCodes.RoomExists"/>: a name can be used only once.
+    /// </exception>
+    public Task<long> ScheduleAsync(ConferencePlan? plan = null, CancellationToken cancel = default) =>
+        _sender.SendForSeqAsync(CommandKind.Schedule, _room, new() { Plan = plan ?? new ConferencePlan() }, cancel);
 
     /// <summary>
-    /// Joins the conference, and waits without a time limit until a host admits the user or the conference opens. A conference
-    /// that does not exist is created, with the user as its host.
+    /// Joins the conference, and waits without a time limit until a host admits the user or the conference opens. A
+    /// conference that does not exist is created, with the user as its host.
     /// </summary>
     /// <param name="waits">Called once if the user has to wait; see <see cref="Starts"/>.</param>
-    /// <param name="cancel">Stops the waiting; then call <see cref="LeaveAsync"/>.</param>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.Locked"/>.</exception>
+    /// <param name="cancel">Stops the wait. Call <see cref="LeaveAsync"/> afterwards to leave the lobby.</param>
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.Locked"/>.</exception>
     public async Task<Joined> JoinAsync(Action? waits = null, CancellationToken cancel = default)
     {
         while (true)
@@ -57,13 +66,13 @@ public sealed class ClientConference
                 Starts = null;
                 return joined;
             }
-            catch (CommandRefusedException refused) when (refused.Code == ErrorCodes.Waiting)
+            catch (CommandRefusedException rejection) when (rejection.Code == ErrorCodes.Waiting)
             {
-                Starts = refused.Starts;
+                Starts = rejection.Starts;
                 waits?.Invoke();
                 waits = null;
             }
-            await Task.Delay(LobbyPause, cancel).ConfigureAwait(false);
+            await Task.Delay(LobbyPollInterval, cancel).ConfigureAwait(false);
         }
     }
 
@@ -74,7 +83,9 @@ public sealed class ClientConference
     public Task<long> SayAsync(string text, CancellationToken cancel = default) =>
         _client.SayAsync(_room, text, cancel);
 
-    /// <summary>Sends a message with a type and data to the conference's chat; see <see cref="ClusterClient.SayWithDataAsync"/>.</summary>
+    /// <summary>
+    /// Sends a message with a type and data to the conference's chat; see <see cref="ClusterClient.SayWithDataAsync"/>.
+    /// </summary>
     public Task<long> SayWithDataAsync(
         string text,
         string? type,
@@ -87,12 +98,12 @@ public sealed class ClientConference
         _client.HistoryAsync(_room, after, limit, cancel);
 
     /// <summary>Performs an action in the conference.</summary>
-    /// <param name="act">Such as <c>mute</c> (docs/client-protocol.md).</param>
+    /// <param name="act">The action, such as <c>mute</c>. docs/client-protocol.md lists them.</param>
     /// <param name="whom">The target user; null for the calling user, or if the action applies to everyone.</param>
     /// <param name="media">For <c>send</c>: which of audio, camera and screen the user sends from now on.</param>
     /// <param name="cancel">Stops only the wait.</param>
     /// <returns>The action's sequence number, or 0 if nothing changed.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotHost"/>.</exception>
     public async Task<long> DoAsync(
         string act,
         string? whom = null,
@@ -101,62 +112,44 @@ public sealed class ClientConference
     )
     {
         ArgumentException.ThrowIfNullOrEmpty(act);
-        return (
-            await _client
-                .RunAsync(
-                    CommandKind.Do,
-                    _room,
-                    new()
-                    {
-                        Act = act,
-                        Whom = whom,
-                        Media = media,
-                    },
-                    cancel
-                )
-                .ConfigureAwait(false)
-        ).Seq;
+        var fields = new CommandFields
+        {
+            Act = act,
+            Whom = whom,
+            Media = media,
+        };
+        return await _sender.SendForSeqAsync(CommandKind.Do, _room, fields, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive as items.</summary>
-    public async Task<ConferenceState> StateAsync(CancellationToken cancel = default)
-    {
-        var answer = await _client.RunAsync(CommandKind.State, _room, default, cancel).ConfigureAwait(false);
-        return (ConferenceState)answer.Found!;
-    }
+    /// <summary>
+    /// Returns the current state. Events after its <see cref="ConferenceState.Seq"/> arrive as items.
+    /// </summary>
+    public Task<ConferenceState> StateAsync(CancellationToken cancel = default) =>
+        _sender.SendForResultAsync<ConferenceState>(CommandKind.State, _room, default, cancel);
 
-    /// <summary>Moves the start, as a host; null opens it at once.</summary>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
-    public async Task<long> RescheduleAsync(DateTimeOffset? starts, CancellationToken cancel = default) =>
-        (
-            await _client
-                .RunAsync(
-                    CommandKind.Reschedule,
-                    _room,
-                    new() { Plan = new ConferencePlan { Starts = starts } },
-                    cancel
-                )
-                .ConfigureAwait(false)
-        ).Seq;
+    /// <summary>Changes the start time. Only a host may do this. Null opens the conference immediately.</summary>
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotHost"/>.</exception>
+    public Task<long> RescheduleAsync(DateTimeOffset? starts, CancellationToken cancel = default) =>
+        _sender.SendForSeqAsync(
+            CommandKind.Reschedule,
+            _room,
+            new() { Plan = new ConferencePlan { Starts = starts } },
+            cancel
+        );
 
-    /// <summary>Makes a link for people without an account, as a host. They connect with <see cref="GuestPass"/>.</summary>
-    /// <param name="expires">Within the next 90 days; by default after one day.</param>
+    /// <summary>
+    /// Creates a link for guests, who have no account and connect with <see cref="GuestPass"/>. Only a host may do
+    /// this.
+    /// </summary>
+    /// <param name="expires">When the link expires, within the next 90 days. The default is one day from now.</param>
     /// <param name="cancel">Stops the wait.</param>
     /// <returns>The link's token. The action <c>revokeLinks</c> makes all links invalid.</returns>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NotHost"/>.</exception>
-    public async Task<string> CreateGuestLinkAsync(
-        DateTimeOffset? expires = null,
-        CancellationToken cancel = default
-    ) =>
-        (string)
-            (
-                await _client
-                    .RunAsync(CommandKind.GuestLink, _room, new() { Until = expires }, cancel)
-                    .ConfigureAwait(false)
-            ).Found!;
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotHost"/>.</exception>
+    public Task<string> CreateGuestLinkAsync(DateTimeOffset? expires = null, CancellationToken cancel = default) =>
+        _sender.SendForResultAsync<string>(CommandKind.GuestLink, _room, new() { Until = expires }, cancel);
 
-    /// <summary>Deletes a message of its chat: the user's own, or as a host any.</summary>
-    /// <exception cref="CommandRefusedException">Such as <see cref="ErrorCodes.NoSuchMessage"/>.</exception>
+    /// <summary>Deletes a chat message. Users can delete their own messages, and hosts any message.</summary>
+    /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NoSuchMessage"/>.</exception>
     public Task<long> DeleteAsync(long seq, CancellationToken cancel = default) =>
         _client.DeleteAsync(_room, seq, cancel);
 

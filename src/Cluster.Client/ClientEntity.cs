@@ -2,45 +2,65 @@ using System.Text.Json;
 
 namespace ActorCluster.Client;
 
-/// <summary>One of the application's entities. The server's <c>IEntityPolicy</c> decides who may use it. Thread-safe.</summary>
+/// <summary>
+/// One of the application's entities. The server's <c>IEntityPolicy</c> decides who may use it. Thread-safe.
+/// </summary>
 public sealed class ClientEntity
 {
-    private readonly ClusterClient _client;
+    private readonly CommandSender _sender;
     private readonly ClientDriver _driver;
     private readonly CommandFields _address;
 
-    internal ClientEntity(ClusterClient client, ClientDriver driver, string kind, string id)
+    internal ClientEntity(CommandSender sender, ClientDriver driver, string kind, string id)
     {
-        _client = client;
+        _sender = sender;
         _driver = driver;
         _address = new CommandFields { Kind = kind, Entity = id };
     }
 
-    /// <summary>Sends a command, which takes effect once through any reconnect. Await it before one that must come after it.</summary>
-    /// <param name="name">The name in the command's <c>JsonDerivedType</c>.</param>
-    /// <param name="data">Its properties; at most 32 KB and 16 levels.</param>
+    /// <summary>
+    /// Sends a command, which takes effect exactly once, even across reconnects. Entity commands are not ordered, so
+    /// await a command before you send one that depends on it.
+    /// </summary>
+    /// <param name="name">The name in the command's <c>JsonDerivedType</c> attribute.</param>
+    /// <param name="data">The command's properties; at most 32 KB and 16 levels deep.</param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>
-    /// <returns>The sequence number of its last event, which is on stable storage; without events, that of the newest one.</returns>
-    /// <exception cref="CommandRefusedException">With <see cref="ErrorCodes.Rejected"/>, the message is the reason of the rules.</exception>
+    /// <returns>
+    /// The sequence number of the command's last event, which is stored durably. If the command produced no event, the
+    /// sequence number of the entity's newest event.
+    /// </returns>
+    /// <exception cref="CommandRefusedException">
+    /// The server rejected the command. With <see cref="ErrorCodes.Rejected"/>, the message is the reason that the
+    /// entity's rules gave.
+    /// </exception>
     public async Task<long> SendAsync(string name, JsonElement? data = null, CancellationToken cancel = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         var fields = _address with { Name = name, Data = data };
-        return (await _client.RunAsync(CommandKind.EntityCommand, "", fields, cancel).ConfigureAwait(false)).Seq;
+        return (await _sender.SendAsync(CommandKind.EntityCommand, "", fields, cancel).ConfigureAwait(false)).Seq;
     }
 
-    /// <summary>The state, with every command that was acknowledged before this call.</summary>
+    /// <summary>
+    /// Returns the entity's state, which reflects every command that was acknowledged before this call.
+    /// </summary>
     /// <exception cref="CommandRefusedException">The user may not watch the entity, or it cannot be loaded.</exception>
-    public async Task<EntityState> GetAsync(CancellationToken cancel = default) =>
-        (EntityState)
-            (await _client.RunAsync(CommandKind.EntityState, "", _address, cancel).ConfigureAwait(false)).Found!;
+    public Task<EntityState> GetAsync(CancellationToken cancel = default) =>
+        _sender.SendForResultAsync<EntityState>(CommandKind.EntityState, "", _address, cancel);
 
-    /// <summary>Delivers the events in order and each once, through any reconnect, until it is cancelled or fails.</summary>
-    /// <remarks>The handlers run as those of <see cref="ClusterClient"/>'s events do: one that throws ends the client.</remarks>
+    /// <summary>
+    /// Subscribes to the entity, and delivers its events in order and once each, even across reconnects. The task runs
+    /// until it is cancelled or fails.
+    /// </summary>
+    /// <remarks>
+    /// The handlers run like the event handlers of <see cref="ClusterClient"/>: a handler that throws ends the client.
+    /// </remarks>
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
-    /// <param name="onEvent">Gets each event.</param>
-    /// <param name="onRewound">The server's database went back: drop the events after this sequence number.</param>
-    /// <param name="cancel">Ends it.</param>
+    /// <param name="onEvent">Called with each event.</param>
+    /// <param name="onRewound">
+    /// Called when the server's database has lost its newest events. Discard the events after the given sequence
+    /// number.
+    /// </param>
+    /// <param name="cancel">Ends the subscription.</param>
     /// <exception cref="CommandRefusedException">The server has denied or ended the stream.</exception>
     /// <exception cref="ClusterClientException">The client has ended.</exception>
     public async Task FollowAsync(
@@ -53,28 +73,31 @@ public sealed class ClientEntity
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentNullException.ThrowIfNull(onEvent);
         cancel.ThrowIfCancellationRequested();
-        var followed = new FollowedEntity(_address, after, onEvent, onRewound, cancel);
-        _driver.Follow(followed);
+        var subscription = new FollowedEntity(_address, after, onEvent, onRewound, cancel);
+        _driver.Follow(subscription);
         try
         {
-            await followed.Task.WaitAsync(cancel).ConfigureAwait(false);
+            await subscription.Task.WaitAsync(cancel).ConfigureAwait(false);
         }
         finally
         {
-            _driver.Unfollow(followed);
+            _driver.Unfollow(subscription);
         }
     }
 }
 
 /// <summary>An entity's state.</summary>
-/// <param name="State">As the server's <c>EntityOptions.Json</c> writes it.</param>
-/// <param name="Seq">The sequence number of its newest event, after which a stream goes on; 0 for none.</param>
+/// <param name="State">The state, serialized with the server's <c>EntityOptions.Json</c>.</param>
+/// <param name="Seq">
+/// The sequence number of the entity's newest event, or 0 if it has none. Subscribe after this number to receive later
+/// changes.
+/// </param>
 public sealed record EntityState(JsonElement State, long Seq);
 
 /// <summary>A committed event of an entity.</summary>
-/// <param name="Seq">Its sequence number, without gaps from 1.</param>
-/// <param name="At">When it was decided.</param>
-/// <param name="User">The user whose command caused it; null for none.</param>
-/// <param name="Name">The name in its <c>JsonDerivedType</c>.</param>
-/// <param name="Data">Its properties.</param>
+/// <param name="Seq">The event's sequence number. The numbers start at 1 and have no gaps.</param>
+/// <param name="At">The time at which the entity produced the event.</param>
+/// <param name="User">The user whose command caused the event; null for none.</param>
+/// <param name="Name">The name in the event's <c>JsonDerivedType</c> attribute.</param>
+/// <param name="Data">The event's properties.</param>
 public sealed record EntityEvent(long Seq, DateTimeOffset At, string? User, string Name, JsonElement Data);

@@ -4,25 +4,25 @@ namespace ActorCluster.Client;
 public class ClusterClientException : Exception
 {
     /// <summary>Creates the exception.</summary>
-    /// <param name="code">One of <see cref="ErrorCodes"/>, or a newer one of the server's.</param>
+    /// <param name="code">One of <see cref="ErrorCodes"/>, or a code from a newer server.</param>
     /// <param name="message">What failed, the value, the limit and the fix.</param>
     /// <param name="inner">The exception that caused this one, if any.</param>
     public ClusterClientException(string code, string message, Exception? inner = null)
         : base(message, inner) => Code = code;
 
-    /// <summary>One of <see cref="ErrorCodes"/>, or a newer one of the server's.</summary>
+    /// <summary>One of <see cref="ErrorCodes"/>, or a code from a newer server.</summary>
     public string Code { get; }
 }
 
 /// <summary>
-/// The server rejected a command permanently. It had no effect, except with <see cref="ErrorCodes.TooOld"/>, where an earlier
-/// attempt may have had one, and <see cref="ErrorCodes.Faulted"/>, where the outcome is unknown.
+/// The server rejected a command permanently. It had no effect, except with <see cref="ErrorCodes.TooOld"/>, where an
+/// earlier attempt may have had one, and <see cref="ErrorCodes.Faulted"/>, where the outcome is unknown.
 /// </summary>
 public sealed class CommandRefusedException : ClusterClientException
 {
     /// <summary>Creates the exception.</summary>
-    /// <param name="code">One of <see cref="ErrorCodes"/>, or a newer one of the server's.</param>
-    /// <param name="message">The server's words.</param>
+    /// <param name="code">One of <see cref="ErrorCodes"/>, or a code from a newer server.</param>
+    /// <param name="message">The server's error message.</param>
     public CommandRefusedException(string code, string message)
         : base(code, message) { }
 
@@ -31,13 +31,13 @@ public sealed class CommandRefusedException : ClusterClientException
 }
 
 /// <summary>
-/// The server no longer knows the client's session and issued a new client id, so an unanswered command cannot be sent again as the same
-/// one. Whether it took effect is unknown: look at the room's stream or history before saying it once more.
+/// The server no longer knows the client's session and has issued a new client id, so a command without a reply cannot
+/// be retried safely. Its outcome is unknown: check the room's stream or history before you send it again.
 /// </summary>
 public sealed class ClientResetException : ClusterClientException
 {
     /// <summary>Creates the exception.</summary>
-    /// <param name="message">Which command it was.</param>
+    /// <param name="message">A description of the affected command.</param>
     public ClientResetException(string message)
         : base(ErrorCodes.ClientReset, message) { }
 }

@@ -1,18 +1,20 @@
 namespace ActorCluster.Client;
 
-/// <summary>The codes of the client protocol (docs/client-protocol.md), and below them the client's own.</summary>
+/// <summary>
+/// The error codes of the client protocol (docs/client-protocol.md), and the codes that the client itself reports.
+/// </summary>
 public static class ErrorCodes
 {
     /// <summary>The user is not a member of the room; join it first.</summary>
     public const string NotInRoom = "NotInRoom";
 
     /// <summary>
-    /// A room cannot be streamed because the server hosts no chat rooms. This code comes with <see cref="RoomEnded"/>, never as
-    /// the rejection of a command.
+    /// A room cannot be streamed because the server hosts no chat rooms. This code comes with <see cref="RoomEnded"/>,
+    /// never as the rejection of a command.
     /// </summary>
     public const string NoSuchRoom = "NoSuchRoom";
 
-    /// <summary>A room to be created exists.</summary>
+    /// <summary>The room cannot be created because it already exists.</summary>
     public const string RoomExists = "RoomExists";
 
     /// <summary>A text has more than 8,000 characters.</summary>
@@ -25,18 +27,18 @@ public static class ErrorCodes
     public const string BadCommand = "BadCommand";
 
     /// <summary>
-    /// A command's id is below the window in which the server recognises retries. This attempt had no effect, but an earlier one
-    /// may have.
+    /// A command's id is below the window in which the server recognises retries. This attempt had no effect, but an
+    /// earlier one may have.
     /// </summary>
     public const string TooOld = "TooOld";
 
-    /// <summary>A room has as many members as it may have.</summary>
+    /// <summary>The room has reached its member limit.</summary>
     public const string RoomFull = "RoomFull";
 
     /// <summary>The connection has reached its limit of room subscriptions. The user is still a member.</summary>
     public const string TooManyRooms = "TooManyRooms";
 
-    /// <summary>The room failed at the command; whether it took effect is unknown.</summary>
+    /// <summary>The room failed while it handled the command. The outcome is unknown.</summary>
     public const string Faulted = "Faulted";
 
     /// <summary>More commands are unanswered than the server allows.</summary>
@@ -45,16 +47,16 @@ public static class ErrorCodes
     /// <summary>A frame was not understood.</summary>
     public const string BadFrame = "BadFrame";
 
-    /// <summary>The token was forged, has expired or is another user's.</summary>
+    /// <summary>The token for resuming the session is forged, has expired or belongs to another user.</summary>
     public const string BadToken = "BadToken";
 
-    /// <summary>The server speaks another version of the protocol.</summary>
+    /// <summary>The server uses another version of the protocol.</summary>
     public const string BadVersion = "BadVersion";
 
-    /// <summary>The request does not say who the user is.</summary>
+    /// <summary>The request does not identify a user.</summary>
     public const string NoUser = "NoUser";
 
-    /// <summary>The node cannot serve now.</summary>
+    /// <summary>The node cannot serve clients at present.</summary>
     public const string NotServing = "NotServing";
 
     /// <summary>A frame of the client is longer than the server accepts.</summary>
@@ -72,21 +74,24 @@ public static class ErrorCodes
     /// <summary>The user's role or the server's own rules do not allow this.</summary>
     public const string NotAllowed = "NotAllowed";
 
-    /// <summary>A node of the cluster runs a release that does not know the command. It works once all are updated.</summary>
+    /// <summary>
+    /// A node of the cluster runs a release that does not support the command. The command works once all nodes are
+    /// updated.
+    /// </summary>
     public const string NotSupported = "NotSupported";
 
     /// <summary>The room is closed to messages and joins.</summary>
     public const string Closed = "Closed";
 
-    /// <summary>A room keeps one owner.</summary>
+    /// <summary>The command would leave the room without an owner.</summary>
     public const string LastOwner = "LastOwner";
 
-    /// <summary>There is no message of that sequence, or not of this user.</summary>
+    /// <summary>There is no message with that sequence number, or it is not this user's message.</summary>
     public const string NoSuchMessage = "NoSuchMessage";
 
     /// <summary>
-    /// The file does not exist, or this user may not access it. To be attached, a file must be the user's own, belong to that
-    /// room, and not be part of a message yet.
+    /// The file does not exist, or this user may not access it. To be attached, a file must be the user's own, belong
+    /// to that room, and not be part of a message yet.
     /// </summary>
     public const string NoSuchFile = "NoSuchFile";
 
@@ -102,10 +107,12 @@ public static class ErrorCodes
     /// <summary>The server's copy of a file differs from what was uploaded, until its operator repairs it.</summary>
     public const string FileDamaged = "FileDamaged";
 
-    /// <summary>The user has uploaded too many files that are not attached to a message. They are deleted after a day.</summary>
+    /// <summary>
+    /// The user has uploaded too many files that are not attached to a message. They are deleted after a day.
+    /// </summary>
     public const string TooManyFiles = "TooManyFiles";
 
-    /// <summary>A page of that origin may not connect.</summary>
+    /// <summary>The web page's origin is not allowed to connect.</summary>
     public const string ForeignOrigin = "ForeignOrigin";
 
     /// <summary>The node has reached its connection limit.</summary>
@@ -114,7 +121,7 @@ public static class ErrorCodes
     /// <summary>Another client uses this client's token. The client recovers automatically.</summary>
     public const string IdUsed = "IdUsed";
 
-    /// <summary>Conferences: it has ended.</summary>
+    /// <summary>Conferences: the conference has ended.</summary>
     public const string Ended = "Ended";
 
     /// <summary>A moderator of the room, or a host of the conference, removed the user.</summary>
@@ -123,7 +130,7 @@ public static class ErrorCodes
     /// <summary>Conferences: only a host, or only the affected user, may do this.</summary>
     public const string NotHost = "NotHost";
 
-    /// <summary>Nobody of that name is there, or waits to be let in.</summary>
+    /// <summary>No user of that name is present or waiting to be admitted.</summary>
     public const string NobodyThere = "NobodyThere";
 
     /// <summary>Conferences: the last host cannot be removed or demoted.</summary>
@@ -162,42 +169,47 @@ public static class ErrorCodes
     /// <summary>The data is nested more than 16 levels deep.</summary>
     public const string DataTooDeep = "DataTooDeep";
 
-    /// <summary>A filter of the application rejected the message. The exception's message is the filter's reason.</summary>
+    /// <summary>
+    /// A filter of the application rejected the message. The exception's message is the filter's reason.
+    /// </summary>
     public const string Filtered = "Filtered";
 
     /// <summary>A filter of the application failed or took too long, so the message was rejected.</summary>
     public const string FilterFailed = "FilterFailed";
 
-    /// <summary>The client's own: no host welcomed the client.</summary>
+    /// <summary>Reported by the client: no host could be reached, or none accepted the client.</summary>
     public const string Unreachable = "Unreachable";
 
     /// <summary>
-    /// The client's own: the server takes the client for another user than before, as where somebody else has signed in; it has
-    /// ended.
+    /// Reported by the client: the server now identifies the client as a different user, for example because another
+    /// user has signed in. The client has ended.
     /// </summary>
     public const string OtherUser = "OtherUser";
 
-    /// <summary>The client's own: the server issued a new client id; see <see cref="ClientResetException"/>.</summary>
+    /// <summary>
+    /// Reported by the client: the server has issued a new client id. See <see cref="ClientResetException"/>.
+    /// </summary>
     public const string ClientReset = "ClientReset";
 
     /// <summary>
-    /// The client's own: <see cref="ClusterClientOptions.WaitingMax"/> commands wait for a connection already; nothing was sent.
+    /// Reported by the client: <see cref="ClusterClientOptions.WaitingMax"/> commands are already waiting for a
+    /// connection. Nothing was sent.
     /// </summary>
     public const string TooManyWaiting = "TooManyWaiting";
 
     /// <summary>The other user has blocked this one.</summary>
     public const string Blocked = "Blocked";
 
-    /// <summary>The user has joined the conference on another device, which ends it on this one.</summary>
+    /// <summary>The user has joined the conference on another device, which disconnects this device from it.</summary>
     public const string OtherDevice = "OtherDevice";
 
-    /// <summary>The client's own: an event handler threw, which ended the client.</summary>
+    /// <summary>Reported by the client: an event handler threw, which ended the client.</summary>
     public const string HandlerFailed = "HandlerFailed";
 
-    /// <summary>The client's own: the client was disposed before the answer came.</summary>
+    /// <summary>Reported by the client: it was disposed before the reply arrived.</summary>
     public const string Disposed = "Disposed";
 
-    /// <summary>A host has revoked the guest link by which the client has come.</summary>
+    /// <summary>A host has revoked the guest link with which the client connected.</summary>
     public const string LinkRevoked = "LinkRevoked";
 
     /// <summary>An entity's rules rejected the command. The exception's message is their reason.</summary>
@@ -209,6 +221,6 @@ public static class ErrorCodes
     /// <summary>The data does not fit the entity's command.</summary>
     public const string BadData = "BadData";
 
-    /// <summary>The connection follows 100 entities already.</summary>
+    /// <summary>The connection has reached its limit of 100 entity subscriptions.</summary>
     public const string TooManyEntities = "TooManyEntities";
 }

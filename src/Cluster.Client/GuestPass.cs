@@ -8,10 +8,10 @@ public static class GuestPass
 {
     /// <summary>
     /// Returns the value for <see cref="ClusterClientOptions.AccessToken"/>. Also add <c>/guest</c> to
-    /// <see cref="ClusterClientOptions.Path"/>. Each call makes another guest, who has to be admitted.
+    /// <see cref="ClusterClientOptions.Path"/>. Each call creates a new guest, whom a host has to admit.
     /// </summary>
     /// <param name="link">The token of a guest link.</param>
-    /// <param name="name">What the others see, 1 to 40 characters.</param>
+    /// <param name="name">The guest's display name, 1 to 40 characters.</param>
     public static Func<CancellationToken, ValueTask<string>> For(string link, string name)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(link);

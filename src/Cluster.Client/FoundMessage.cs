@@ -1,6 +1,0 @@
-namespace ActorCluster.Client;
-
-/// <summary>A message that a search found.</summary>
-/// <param name="Room">Where it was said.</param>
-/// <param name="Item">The message.</param>
-public sealed record FoundMessage(string Room, RoomItem Item);

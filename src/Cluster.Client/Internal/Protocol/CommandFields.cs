@@ -1,0 +1,64 @@
+using System.Text.Json;
+
+namespace ActorCluster.Client;
+
+/// <summary>
+/// The fields of a command other than its room. They are named as in the protocol (docs/client-protocol.md,
+/// "Commands"). Null and false values are omitted from the frame.
+/// </summary>
+internal readonly record struct CommandFields
+{
+    public long? Seq { get; init; }
+    public string? Text { get; init; }
+
+    /// <summary>
+    /// The sequence number of the message that a new message replies to, or whose thread is searched.
+    /// </summary>
+    public long? Reply { get; init; }
+
+    /// <summary>True removes a reaction or a block instead of adding it.</summary>
+    public bool Off { get; init; }
+    public string? Title { get; init; }
+    public string? Topic { get; init; }
+
+    /// <summary>The action of a <c>do</c> command, such as <c>invite</c>.</summary>
+    public string? Act { get; init; }
+
+    /// <summary>The user's availability, such as <c>busy</c>.</summary>
+    public string? Show { get; init; }
+
+    /// <summary>The target user of the action.</summary>
+    public string? Whom { get; init; }
+    public IReadOnlyList<string>? Media { get; init; }
+    public long? After { get; init; }
+    public long? Before { get; init; }
+
+    /// <summary>The paging cursor of a list that is sorted by name. The page starts after it.</summary>
+    public string? Behind { get; init; }
+    public int? Limit { get; init; }
+    public int? Newest { get; init; }
+    public IReadOnlyCollection<string>? Users { get; init; }
+    public string? Name { get; init; }
+    public long? Bytes { get; init; }
+    public string? File { get; init; }
+    public IReadOnlyList<string>? Files { get; init; }
+    public ConferencePlan? Plan { get; init; }
+    public string? Type { get; init; }
+    public JsonElement? Data { get; init; }
+    public string? AccessToken { get; init; }
+    public string? Author { get; init; }
+    public DateTimeOffset? Since { get; init; }
+    public DateTimeOffset? Until { get; init; }
+    public bool Invited { get; init; }
+    public bool OnlyMessages { get; init; }
+
+    /// <summary>The kind of the entity whose id is <see cref="Entity"/>.</summary>
+    public string? Kind { get; init; }
+    public string? Entity { get; init; }
+
+    /// <summary>The time of the event at <see cref="After"/>, in Unix milliseconds, or 0 if it is unknown.</summary>
+    public long? At { get; init; }
+
+    /// <summary>The id of the <c>follow</c> command whose subscription is to end.</summary>
+    public long? Stream { get; init; }
+}

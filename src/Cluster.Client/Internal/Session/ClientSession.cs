@@ -1,0 +1,486 @@
+using System.Text.Json;
+
+namespace ActorCluster.Client;
+
+/// <summary>
+/// The client's protocol state machine (docs/client-protocol.md). It decides which host to connect to, which frames to
+/// send, which items to deliver and how commands end. It uses no clock, randomness, socket or thread.
+/// </summary>
+/// <remarks>
+/// The class is not thread-safe; one <see cref="ClientDriver"/> owns it. Each input method appends the resulting
+/// actions to <c>effects</c>, in order. For each connection the driver calls <see cref="NextHost"/>,
+/// <see cref="Opened"/>, <see cref="Received"/> for every frame, and finally <see cref="Lost"/>. It also calls
+/// <see cref="Tick"/> every second. A failed attempt goes directly from <see cref="NextHost"/> to <see cref="Lost"/>.
+/// </remarks>
+internal sealed class ClientSession
+{
+    /// <summary>
+    /// A connection that breaks sooner counts as a failed attempt, so that clients back off from a failing node.
+    /// </summary>
+    private static readonly TimeSpan StableConnectionTime = TimeSpan.FromSeconds(1);
+    private const int SpreadMaxMs = 60_000;
+    private const string EarlierTokenRejected =
+        "The AccessToken callback failed, and the server rejected the earlier token.";
+
+    private enum Phase
+    {
+        Down,
+        AwaitingWelcome,
+        Up,
+        Closing,
+        Ended,
+    }
+
+    private readonly HostList _hosts;
+    private readonly CommandWindow _commands;
+    private readonly RoomStreams _rooms;
+    private readonly ServerFrame _frame = new();
+    private readonly int _connectRoundsMax;
+    private readonly int? _newestMax;
+    private readonly bool _wantsReads;
+    private Phase _phase;
+
+    // The token with which the next hello resumes this session. It is not the access token.
+    private string? _resumeToken;
+
+    // The code of an error that retrying cannot fix, or empty.
+    private string _fatalCode = "";
+    private string _lastByeCode = "";
+    private bool _isConnectionWelcomed;
+    private bool _wasLastConnectionWelcomed;
+    private TimeSpan _welcomedAt;
+
+    // The period over which the server wants clients to spread their reconnects after a lost connection.
+    private TimeSpan _reconnectSpread;
+
+    public ClientSession(ClusterClientOptions options)
+    {
+        _hosts = new HostList(options.Hosts, options.ConnectTimeout);
+        _commands = new CommandWindow(options.UnansweredMax);
+        _rooms = new RoomStreams(_commands, options.HeldItemsMax);
+        Entities = new EntityStreams(_commands);
+        _connectRoundsMax = options.ConnectRoundsMax;
+        _newestMax = options.NewestMax;
+        _wantsReads = options.Reads;
+    }
+
+    public EntityStreams Entities { get; }
+
+    /// <summary>The id that the server assigned to this client. Empty before the first <c>welcome</c> frame.</summary>
+    public string ClientId { get; private set; } = "";
+
+    /// <summary>The name of the connected node. Empty while there is no connection.</summary>
+    public string Node { get; private set; } = "";
+
+    /// <summary>The host that is connected or was tried last. Null before the first attempt.</summary>
+    public Uri? Host => _hosts.Current;
+
+    public IReadOnlyList<ClusterServer> Servers { get; private set; } = [];
+
+    /// <summary>
+    /// The user's name as the server reports it. Empty before the first welcome, or if the server does not report it.
+    /// </summary>
+    public string User { get; private set; } = "";
+
+    /// <summary>The number of successful connections after the first.</summary>
+    public int FailOvers { get; private set; }
+
+    public int FrameBytesMax { get; private set; } = 1 << 16;
+
+    /// <summary>The lifetime that the sign-in had left at the last welcome; null if it does not expire.</summary>
+    public TimeSpan? ExpiresIn { get; private set; }
+
+    /// <summary>
+    /// Whether this attempt uses the previous access token because the token callback failed. A rejected sign-in is
+    /// then not final, because the callback may recover.
+    /// </summary>
+    public bool UsesEarlierToken { get; set; }
+
+    public bool IsUp => _phase == Phase.Up;
+
+    public int UnansweredCount => _commands.UnansweredCount;
+
+    /// <summary>Returns the host to try next, with the delay and the timeout for the attempt.</summary>
+    public HostAttempt NextHost()
+    {
+        // Only the first attempt after a lost connection is spread.
+        var spread = _wasLastConnectionWelcomed ? _reconnectSpread : TimeSpan.Zero;
+        _wasLastConnectionWelcomed = false;
+        return _hosts.Next(spread);
+    }
+
+    /// <summary>Sends the <c>hello</c> frame after the socket has opened.</summary>
+    public void Opened(List<ClientEffect> effects)
+    {
+        _phase = Phase.AwaitingWelcome;
+        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_resumeToken, _rooms.Followed, _newestMax, _wantsReads)));
+    }
+
+    /// <summary>Handles the end of a connection or the failure of a connection attempt.</summary>
+    public void Lost(string reason, TimeSpan now, List<ClientEffect> effects)
+    {
+        if (_phase == Phase.Ended)
+            return;
+        _phase = Phase.Down;
+        if (_isConnectionWelcomed && now - _welcomedAt >= StableConnectionTime)
+            _hosts.Settled();
+        effects.Add(
+            new ClientEffect.Tell(
+                _isConnectionWelcomed
+                    ? new ConnectionChange.Lost(reason)
+                    : new ConnectionChange.AttemptFailed(_hosts.Current!, reason)
+            )
+        );
+        _wasLastConnectionWelcomed = _isConnectionWelcomed;
+        _isConnectionWelcomed = false;
+        Node = "";
+        _commands.Close();
+        _rooms.Interrupt();
+        if (ClientId.Length == 0 || _fatalCode == ErrorCodes.NoUser)
+            EndIfUnrecoverable(reason, effects);
+    }
+
+    /// <inheritdoc cref="CommandWindow.HasPlace" />
+    public bool HasPlace(int waitingMax) => _commands.HasPlace(waitingMax);
+
+    /// <inheritdoc cref="CommandWindow.Submit" />
+    public void Submit(PendingCommand command, List<ClientEffect> effects) => _commands.Submit(command, effects);
+
+    /// <summary>Ends the session permanently, and returns the commands that will never get a reply.</summary>
+    public IReadOnlyList<PendingCommand> End()
+    {
+        _phase = Phase.Ended;
+        Node = "";
+        return _commands.End();
+    }
+
+    /// <summary>Retries the target of a timer that has fired.</summary>
+    public void Due(RetryTimer timer, List<ClientEffect> effects)
+    {
+        if (timer.Connection != _commands.Connection || !IsUp)
+            return; // The timer's connection has ended. Each welcome resends all unanswered commands.
+        if (timer.Target is RetryLane lane)
+            _commands.Due(lane, effects);
+        else if (timer.Target is PendingCommand command)
+            _commands.Due(command, effects);
+        else if (timer.Target is FollowedRoom room)
+            _rooms.FillAgain(room);
+        _commands.Advance(effects);
+    }
+
+    /// <summary>Disconnects from a node that has stopped replying. The driver calls this every second.</summary>
+    public void Tick(List<ClientEffect> effects)
+    {
+        if (IsUp && !_commands.Tick(effects))
+            Disconnect("The node answers neither commands nor a ping.", effects);
+    }
+
+    /// <summary>Sends a ping if the session is connected.</summary>
+    public void Ping(List<ClientEffect> effects)
+    {
+        if (IsUp)
+            _commands.SendPing(effects);
+    }
+
+    /// <summary>
+    /// Handles a 401 or 403 response to the WebSocket upgrade, and returns the reason to pass to <see cref="Lost"/>.
+    /// </summary>
+    /// <remarks>
+    /// A client that has no token callback and was connected before keeps trying, because its credentials may be
+    /// renewed elsewhere.
+    /// </remarks>
+    public string SignInRejected(int status, bool hasCallback)
+    {
+        if (UsesEarlierToken)
+            return EarlierTokenRejected;
+        if (hasCallback || ClientId.Length == 0)
+            _fatalCode = ErrorCodes.NoUser;
+        return $"The sign-in is missing or was rejected (HTTP {status}); "
+            + "check AccessToken, or the credentials that ConfigureSocket adds.";
+    }
+
+    /// <summary>Handles one frame from the server.</summary>
+    public void Received(ReadOnlySpan<byte> frame, TimeSpan now, List<ClientEffect> effects)
+    {
+        if (_phase is not (Phase.AwaitingWelcome or Phase.Up))
+            return;
+        try
+        {
+            _frame.Read(frame);
+        }
+        catch (JsonException e)
+        {
+            Disconnect($"The server sent a frame that is not understood: {e.Message}", effects);
+            return;
+        }
+        switch (_frame.Op)
+        {
+            case "bye":
+                OnBye(effects);
+                break;
+            case "goaway":
+                OnGoAway(effects);
+                break;
+            case "token":
+                _resumeToken = _frame.Token ?? _resumeToken;
+                break;
+            case "welcome" when !IsUp:
+                OnWelcome(now, effects);
+                break;
+            case var op when IsUp:
+                OnSessionFrame(op, effects);
+                break;
+        }
+    }
+
+    private void OnSessionFrame(string op, List<ClientEffect> effects)
+    {
+        _commands.Heard();
+        switch (op)
+        {
+            case "ok":
+                OnOk(effects);
+                break;
+            case "err":
+                OnError(effects);
+                break;
+            case "items":
+                _rooms.Items(_frame.Room, _frame.TakeItems(), effects);
+                break;
+            case "grow":
+                _rooms.Grow(_frame, effects);
+                break;
+            case "skip" or "rewind":
+                OnSkipOrRewind(effects);
+                break;
+            case "left":
+                _rooms.Ended(_frame.Room, _frame.Code, _frame.Message, effects);
+                break;
+            case "event":
+                Entities.Event(_frame, effects);
+                break;
+            case "unfollowed":
+                Entities.Ended(_frame, effects);
+                break;
+            case "typing":
+                effects.Add(new ClientEffect.Typing(new RoomTyping(_frame.Room, _frame.User)));
+                break;
+            case "rooms":
+                effects.Add(new ClientEffect.RoomsChanged());
+                break;
+            case "read":
+                effects.Add(new ClientEffect.ReadElsewhere(_frame.ToReadPosition()));
+                break;
+            case "presence":
+                effects.Add(new ClientEffect.People(_frame.TakeStatuses()));
+                break;
+            case "profiles":
+                effects.Add(new ClientEffect.ProfilesChanged(_frame.Users));
+                break;
+            case "spread":
+                UpdateReconnectSpread();
+                break;
+        }
+        _commands.Advance(effects);
+    }
+
+    private void OnWelcome(TimeSpan now, List<ClientEffect> effects)
+    {
+        // If the user has changed, the queued commands would be sent in the new user's name.
+        if (User.Length > 0 && _frame.User.Length > 0 && _frame.User != User)
+        {
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.OtherUser,
+                    $"The server now identifies this client as {_frame.User}, but it was created for {User}; "
+                        + "create a new client."
+                )
+            );
+            return;
+        }
+        var isReset = ClientId.Length > 0 && (!_frame.Resumed || _frame.Client != ClientId);
+        if (ClientId.Length > 0)
+            FailOvers++;
+        _phase = Phase.Up;
+        _isConnectionWelcomed = true;
+        _welcomedAt = now;
+        ClientId = _frame.Client;
+        Node = _frame.Node;
+        _resumeToken = _frame.Token ?? _resumeToken;
+        if (_frame.User.Length > 0)
+            User = _frame.User;
+        if (_frame.FrameBytesLimit > 0)
+            FrameBytesMax = _frame.FrameBytesLimit;
+        ExpiresIn = _frame.ExpiresIn;
+        UpdateReconnectSpread();
+        UpdateHosts();
+        effects.Add(new ClientEffect.Tell(new ConnectionChange.Connected(Node, _frame.Resumed)));
+        if (isReset)
+        {
+            _commands.StartAnew(effects);
+            _rooms.StartAnew();
+        }
+        Entities.Resume();
+        _commands.Open(_frame.UnansweredLimit, effects);
+    }
+
+    private void UpdateHosts()
+    {
+        if (_frame.Hosts.Count > 0)
+            Servers = [.. _frame.Hosts];
+        _hosts.Replace(_frame.Hosts.ConvertAll(host => host.Url));
+    }
+
+    private void UpdateReconnectSpread()
+    {
+        if (_frame.SpreadMs >= 0)
+            _reconnectSpread = TimeSpan.FromMilliseconds(Math.Min(_frame.SpreadMs, SpreadMaxMs));
+    }
+
+    private void OnBye(List<ClientEffect> effects)
+    {
+        _lastByeCode = _frame.Code;
+        if (_frame.Code == ErrorCodes.NotServing)
+            _hosts.Answered();
+        if (_frame.Code == ErrorCodes.NoUser && UsesEarlierToken)
+        {
+            Disconnect(EarlierTokenRejected, effects);
+            return;
+        }
+        if (_frame.Code == ErrorCodes.BadToken && _resumeToken is not null)
+        {
+            _resumeToken = null; // The next hello, to the same host, asks for a new client id.
+            _hosts.Stay();
+        }
+        else if (
+            _frame.Code
+            is ErrorCodes.NoUser
+                or ErrorCodes.ForeignOrigin
+                or ErrorCodes.BadVersion
+                or ErrorCodes.BadFrame
+                or ErrorCodes.FrameTooLong
+        )
+        {
+            _fatalCode = _frame.Code;
+        }
+        Disconnect($"{_frame.Code}: {_frame.Message}", effects);
+    }
+
+    private void OnGoAway(List<ClientEffect> effects)
+    {
+        UpdateHosts();
+        effects.Add(new ClientEffect.Tell(new ConnectionChange.GoAway(_frame.Reason)));
+        Disconnect($"The node asked its clients to move to another node: {_frame.Reason}", effects);
+    }
+
+    private void Disconnect(string reason, List<ClientEffect> effects)
+    {
+        _phase = Phase.Closing;
+        _commands.Pause();
+        effects.Add(new ClientEffect.Disconnect(reason));
+    }
+
+    /// <summary>Ends the client after a fatal error, or when it has used all its rounds over the hosts.</summary>
+    private void EndIfUnrecoverable(string reason, List<ClientEffect> effects)
+    {
+        if (_fatalCode.Length > 0)
+            effects.Add(new ClientEffect.GiveUp(_fatalCode, $"{_hosts.Current} refused this client: {reason}"));
+        else if (_hosts.Rounds >= _connectRoundsMax && _lastByeCode == ErrorCodes.Expired)
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.Expired,
+                    $"The sign-in had expired in {_connectRoundsMax} rounds; supply a current one."
+                )
+            );
+        else if (_hosts.Rounds >= _connectRoundsMax)
+            effects.Add(
+                new ClientEffect.GiveUp(
+                    ErrorCodes.Unreachable,
+                    $"No host welcomed this client in {_connectRoundsMax} rounds; "
+                        + $"the last one, {_hosts.Current}, failed with: {reason} "
+                        + "Check the addresses in Hosts, or raise ConnectRoundsMax."
+                )
+            );
+    }
+
+    private void OnOk(List<ClientEffect> effects)
+    {
+        // No command matches the reply to a keep-alive ping, or a duplicate reply to a resent command.
+        if (_commands.Answered(_frame.Id) is { } command)
+            CompleteSuccessfully(command, effects);
+    }
+
+    private void CompleteSuccessfully(PendingCommand command, List<ClientEffect> effects)
+    {
+        _commands.Settle(command);
+        if (command.OpensRoom)
+            _rooms.Opened(command.Room, _frame.After ?? _frame.Seq);
+        else if (command.Kind == CommandKind.Leave)
+            _rooms.Left(command.Room);
+        if (command.OpensRoom)
+            _rooms.Told(command.Room, _frame.After ?? 0, _frame.AtUnixMs);
+        if (command.Kind == CommandKind.Fill)
+        {
+            _rooms.Filled(command, _frame.TakeItems(), _frame.Head, effects);
+            return;
+        }
+
+        if (command.Kind == CommandKind.Follow)
+        {
+            Entities.Opened(_frame, effects);
+            return;
+        }
+
+        var result = _frame.FoundBy(command.Kind);
+        if (result is HistoryPage page)
+            _rooms.Saw(command.Room, page);
+        effects.Add(new ClientEffect.Complete(command, new Answer(null, null, _frame.Seq, result)));
+    }
+
+    private void OnSkipOrRewind(List<ClientEffect> effects)
+    {
+        if (_frame.Op == "skip")
+            _rooms.Skip(_frame.Room, _frame.After ?? 0, effects);
+        else
+            _rooms.Rewind(_frame.Room, _frame.After ?? 0, effects);
+        _rooms.Told(_frame.Room, _frame.After ?? 0, _frame.AtUnixMs);
+    }
+
+    private void OnError(List<ClientEffect> effects)
+    {
+        if (_frame.Id == 0)
+            effects.Add(new ClientEffect.Tell(new ConnectionChange.FrameRefused(_frame.Code, _frame.Message)));
+        if (_commands.Answered(_frame.Id) is not { } command)
+            return;
+        if (_frame.Retry)
+        {
+            _commands.RetryLater(command, _frame.AfterMs, effects);
+        }
+        else if (_frame.Code == ErrorCodes.IdUsed)
+        {
+            // The command did not take effect under this id. It is resent under the next client id.
+            command.Sent = false;
+            _resumeToken = null;
+            Disconnect("Another client has the token of this one.", effects);
+        }
+        else if (command.Kind == CommandKind.Ping)
+        {
+            // An older server rejects the ping as unknown, which also proves that it is alive.
+            CompleteSuccessfully(command, effects);
+        }
+        else
+        {
+            _commands.Settle(command);
+            if (command.OpensRoom)
+                _rooms.NotOpened(command.Room);
+            if (command.Kind == CommandKind.Fill)
+                _rooms.NotFilled(command, _frame.Code, _frame.Message, effects);
+            else if (command.Kind == CommandKind.Follow)
+                Entities.Ended(_frame, effects);
+            else
+                effects.Add(
+                    new ClientEffect.Complete(command, new Answer(_frame.Code, _frame.Message, Found: _frame.Starts))
+                );
+        }
+    }
+}

@@ -1,0 +1,139 @@
+namespace ActorCluster.Client;
+
+/// <summary>
+/// A subscription to an entity's events, created by one call to <see cref="ClientEntity.FollowAsync"/>. As with a
+/// command, the session never completes its task; that happens outside the session's lock.
+/// </summary>
+internal sealed class FollowedEntity(
+    CommandFields address,
+    long after,
+    Action<EntityEvent> onEvent,
+    Action<long>? onRewound,
+    CancellationToken cancel
+) : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
+{
+    /// <summary>
+    /// The sequence number of the last delivered event, and that event's time in Unix milliseconds or 0 if it is
+    /// unknown.
+    /// </summary>
+    public (long After, long At) Cursor { get; set; } = (after, 0);
+
+    /// <summary>
+    /// The <c>follow</c> command on the current connection. The subscription's frames carry that command's id.
+    /// </summary>
+    public PendingCommand? Command { get; set; }
+
+    /// <summary>Whether the server has accepted <see cref="Command"/>.</summary>
+    public bool IsOpen { get; set; }
+
+    /// <summary>Returns the body of a <c>follow</c> command that continues after the cursor.</summary>
+    /// <exception cref="ArgumentException">The address contains half of a surrogate pair.</exception>
+    public byte[] Body() =>
+        ClientFrames.Body(CommandKind.Follow, "", address with { After = Cursor.After, At = Cursor.At });
+
+    public void Deliver(EntityEvent entityEvent)
+    {
+        if (!cancel.IsCancellationRequested)
+            onEvent(entityEvent);
+    }
+
+    public void Rewind(long to)
+    {
+        if (!cancel.IsCancellationRequested)
+            onRewound?.Invoke(to);
+    }
+}
+
+/// <summary>A session's subscriptions to entities (docs/client-protocol.md, "Entities").</summary>
+internal sealed class EntityStreams(CommandWindow commands)
+{
+    private readonly List<FollowedEntity> _streams = [];
+
+    public void Follow(FollowedEntity stream, List<ClientEffect> effects)
+    {
+        _streams.Add(stream);
+        if (commands.IsOpen)
+            EnqueueFollow(stream);
+        commands.Advance(effects);
+    }
+
+    /// <summary>
+    /// Ends a subscription. If the server has not accepted it yet, <see cref="Opened"/> ends it when the reply arrives.
+    /// </summary>
+    public void Unfollow(FollowedEntity stream, List<ClientEffect> effects)
+    {
+        if (!_streams.Remove(stream) || !stream.IsOpen || !commands.IsOpen)
+            return;
+        EnqueueUnfollow(stream.Command!.Id);
+        commands.Advance(effects);
+    }
+
+    /// <summary>Resubscribes to each entity from its cursor after a reconnect.</summary>
+    public void Resume() => _streams.ForEach(EnqueueFollow);
+
+    /// <summary>Removes all subscriptions and returns them.</summary>
+    public IReadOnlyList<FollowedEntity> Clear()
+    {
+        FollowedEntity[] all = [.. _streams];
+        _streams.Clear();
+        return all;
+    }
+
+    /// <summary>Handles the successful reply to a <c>follow</c> command.</summary>
+    public void Opened(ServerFrame ok, List<ClientEffect> effects)
+    {
+        if (Find(ok.Id) is not { } stream)
+        {
+            EnqueueUnfollow(ok.Id);
+            return;
+        }
+
+        var after = ok.After ?? 0;
+        if (after < stream.Cursor.After)
+            effects.Add(new ClientEffect.RewindEntity(stream, after));
+        stream.IsOpen = true;
+        stream.Cursor = (after, ok.AtUnixMs);
+    }
+
+    /// <summary>
+    /// Delivers an event. A sequence number that is not after the cursor first rewinds the subscriber.
+    /// </summary>
+    public void Event(ServerFrame frame, List<ClientEffect> effects)
+    {
+        if (Find(frame.Id) is not { } stream)
+            return;
+        if (frame.Seq <= stream.Cursor.After)
+            effects.Add(new ClientEffect.RewindEntity(stream, frame.Seq - 1));
+        stream.Cursor = (frame.Seq, frame.AtUnixMs);
+        effects.Add(new ClientEffect.DeliverEvent(stream, frame.ToEntityEvent()));
+    }
+
+    /// <summary>
+    /// Handles a subscription that the server has rejected or ended. It is resubscribed if the server allows a retry,
+    /// and fails otherwise.
+    /// </summary>
+    public void Ended(ServerFrame frame, List<ClientEffect> effects)
+    {
+        if (Find(frame.Id) is not { } stream)
+            return;
+        if (frame.Retry)
+        {
+            EnqueueFollow(stream);
+            return;
+        }
+
+        _streams.Remove(stream);
+        effects.Add(new ClientEffect.EndEntity(stream, frame.Code, frame.Message));
+    }
+
+    private FollowedEntity? Find(long id) => _streams.Find(stream => stream.Command?.Id == id);
+
+    private void EnqueueFollow(FollowedEntity stream)
+    {
+        stream.IsOpen = false;
+        stream.Command = commands.First(CommandKind.Follow, "", stream.Body());
+    }
+
+    private void EnqueueUnfollow(long id) =>
+        commands.First(CommandKind.Unfollow, "", ClientFrames.Body(CommandKind.Unfollow, "", new() { Stream = id }));
+}
