@@ -4,7 +4,10 @@ using Akka.Hosting.Logging;
 
 namespace ActorCluster.Sample;
 
-/// <summary>Akka.NET's log without the errors of links that end with their node: the node says once that it is out. Akka.Hosting's logger heeds no filter.</summary>
+/// <summary>
+/// Forwards Akka.NET's log, except for the errors of remoting links to a node that has gone. The node already logs once
+/// that it was downed. This needs its own logger, because Akka.Hosting's logger ignores log filters.
+/// </summary>
 internal sealed class AkkaLog : LoggerFactoryLogger
 {
     protected override void Log(LogEvent log, ActorPath path)

@@ -4,12 +4,18 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Sample;
 
-/// <summary>A controller that acts outside the store: ten times a second it adds a line with its term and its process to a file, or to a pipe that somebody reads.</summary>
-/// <remarks>Off unless the setting <see cref="Key"/> names the file. It shows that work runs once: whatever becomes of nodes and networks, terms in the file never fall.</remarks>
+/// <summary>
+/// A sample controller with a side effect outside the database. Ten times a second it appends a line with its fencing
+/// token and process id to a file or a named pipe.
+/// </summary>
+/// <remarks>
+/// It runs only if the setting <see cref="Key"/> names the file. It demonstrates that a controller runs on one node at
+/// a time: the tokens in the file never decrease, whichever nodes or networks fail.
+/// </remarks>
 internal sealed class Beacon(IConfiguration configuration) : IController
 {
     public const string Key = "Sample:Beacon";
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     public async Task RunAsync(ControllerTerm term, CancellationToken stop)
     {
@@ -17,7 +23,7 @@ internal sealed class Beacon(IConfiguration configuration) : IController
         var line = Encoding.ASCII.GetBytes(
             string.Create(CultureInfo.InvariantCulture, $"{term.Token} {Environment.ProcessId}\n")
         );
-        using var clock = new PeriodicTimer(Every);
+        using var timer = new PeriodicTimer(Interval);
         do
         {
             using var file = new FileStream(
@@ -28,8 +34,8 @@ internal sealed class Beacon(IConfiguration configuration) : IController
                 bufferSize: 0
             );
             if (term.IsOver)
-                return; // As late as can be.
+                return; // Checked as close to the write as possible.
             file.Write(line);
-        } while (await clock.WaitForNextTickAsync(stop).ConfigureAwait(false));
+        } while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false));
     }
 }

@@ -21,11 +21,12 @@ return OperatingSystem.IsWindows() && args is ["--service", var folder, .. var r
 
 static WebApplication Build(string[] args)
 {
-    // Pages are found beside the program, wherever it is started from; data is made where it is started.
+    // The pages are found next to the executable. The data folder is relative to the working directory.
     var builder = WebApplication.CreateBuilder(
         new WebApplicationOptions
         {
-            Args = ["--hostBuilder:reloadConfigOnChange=false", .. args], // Its watcher would wake for each write to the store below that folder.
+            // The reload watcher would wake up for each write to a database below the working directory.
+            Args = ["--hostBuilder:reloadConfigOnChange=false", .. args],
             WebRootPath = Path.Combine(AppContext.BaseDirectory, "wwwroot"),
         }
     );
@@ -36,8 +37,10 @@ static WebApplication Build(string[] args)
         console.UseUtcTimestamp = true;
     });
     builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-    builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None); // Else each connection keeps an activity and a log scope.
-    builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None); // A start that fails is told in one line.
+    // Without this filter, each connection keeps an activity and a log scope alive.
+    builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
+    // ClusterHost already reports a failed start, in one line.
+    builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None);
     builder.Logging.AddFilter("Akka.Hosting", LogLevel.None);
     if (builder.Configuration["urls"] is null && builder.Configuration["http_ports"] is null)
         builder.WebHost.UseUrls(DefaultUrl);
@@ -79,7 +82,9 @@ static WebApplication Build(string[] args)
             .ConfigureLoggers(loggers =>
             {
                 loggers.AddLoggerFactory().ClearLoggers().AddLogger<AkkaLog>();
-                loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel; // Warnings tell of what mends itself; that a node is out is said once, by the node.
+                // Akka's warnings describe conditions that recover automatically, and the node itself logs once that it
+                // was downed.
+                loggers.LogLevel = Akka.Event.LogLevel.ErrorLevel;
             })
     );
 
@@ -98,9 +103,11 @@ static WebApplication Build(string[] args)
     return app;
 }
 
-// Two nodes with one URL would be one to clients. A server that listens everywhere is reached by its machine's name, which only the operator knows.
-static string ClientUrl(string? urls) =>
-    BindingAddress.Parse(urls is { Length: > 0 } ? urls.Split(';')[0] : DefaultUrl) is var bound
-    && bound.Host is "*" or "+" or "0.0.0.0" or "[::]"
-        ? $"{bound.Scheme}://localhost:{bound.Port}"
-        : $"{bound.Scheme}://{bound.Host}:{bound.Port}";
+// Derives the default client URL from the listening address, because clients cannot distinguish nodes that share a URL.
+// For a wildcard address it uses localhost, because only the operator knows the machine's public name.
+static string ClientUrl(string? urls)
+{
+    var bound = BindingAddress.Parse(urls is { Length: > 0 } ? urls.Split(';')[0] : DefaultUrl);
+    var isWildcard = bound.Host is "*" or "+" or "0.0.0.0" or "[::]";
+    return $"{bound.Scheme}://{(isWildcard ? "localhost" : bound.Host)}:{bound.Port}";
+}

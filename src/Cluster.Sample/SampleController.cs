@@ -5,26 +5,30 @@ using Akka.Hosting;
 
 namespace ActorCluster.Sample;
 
-/// <summary>Adds the <see cref="Beacon"/> where it is wanted, and the routes of admins.</summary>
+/// <summary>
+/// Registers the <see cref="Beacon"/> controller if it is configured, and the operator routes, which require the admin
+/// role.
+/// </summary>
 internal static class SampleController
 {
-    private const string Operators = "operators";
+    private const string OperatorsPolicy = "operators";
 
     public static AkkaConfigurationBuilder WithBeacon(
         this AkkaConfigurationBuilder akka,
         IConfiguration configuration
-    ) => IsWanted(configuration) ? akka.WithController<Beacon>() : akka;
+    ) => IsBeaconConfigured(configuration) ? akka.WithController<Beacon>() : akka;
 
     public static void AddOperators(this IServiceCollection services) =>
-        services.AddAuthorizationBuilder().AddPolicy(Operators, policy => policy.RequireRole(Person.Admin));
+        services.AddAuthorizationBuilder().AddPolicy(OperatorsPolicy, policy => policy.RequireRole(Person.Admin));
 
     public static void MapOperators(this WebApplication app)
     {
         app.UseAuthorization();
-        app.MapClusterDrain(Operators);
-        app.MapClusterSwitch(Operators);
-        app.MapClusterCentre(Operators);
+        app.MapClusterDrain(OperatorsPolicy);
+        app.MapClusterSwitch(OperatorsPolicy);
+        app.MapClusterCentre(OperatorsPolicy);
     }
 
-    private static bool IsWanted(IConfiguration configuration) => configuration[Beacon.Key] is { Length: > 0 };
+    private static bool IsBeaconConfigured(IConfiguration configuration) =>
+        configuration[Beacon.Key] is { Length: > 0 };
 }

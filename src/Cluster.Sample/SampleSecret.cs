@@ -4,67 +4,77 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Sample;
 
-/// <summary>The secret of nodes that share one data folder, made at the first start, readable by its owner alone.</summary>
+/// <summary>
+/// The default cluster secret for nodes that share one data folder. It is created at the first start, in a file that
+/// only its owner can read.
+/// </summary>
 internal static class SampleSecret
 {
-    private const int DiskFull = 28;
+    private const int UnixDiskFull = 28; // ENOSPC
+    private const int WindowsDiskFull = unchecked((int)0x80070070); // ERROR_DISK_FULL
 
+    /// <summary>
+    /// Returns the secret in the data folder, and creates it if necessary. Blocks while the disk is full.
+    /// </summary>
     public static string In(string data)
     {
+        // This value is never used. The node rejects a missing data folder, and should report only that error.
         if (string.IsNullOrWhiteSpace(data))
-            return Guid.NewGuid().ToString("n"); // Never used: a node without a data folder is refused, with a line for that alone.
+            return Guid.NewGuid().ToString("n");
         var path = Path.Combine(data, "secret");
-        for (var said = false; ; Thread.Sleep(500))
+        for (var hasReported = false; ; Thread.Sleep(500))
         {
             try
             {
                 Directory.CreateDirectory(data);
                 if (!File.Exists(path))
-                    Make(path);
+                    Create(path);
                 return SharedFile.ReadAllText(path);
             }
-            catch (IOException full) when (full.HResult is DiskFull or unchecked((int)0x80070070))
+            catch (IOException cause) when (cause.HResult is UnixDiskFull or WindowsDiskFull)
             {
-                // As the node waits for room, later on.
-                if (!said)
+                // Wait for free space, as the node does later in its start.
+                if (!hasReported)
                     Console.Error.WriteLine(
                         $"The start waits: {path} cannot be written, the disk is full. Free some space."
                     );
-                said = true;
+                hasReported = true;
             }
             catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
             {
                 throw new ClusterStartException(
-                    $"Cluster:Data is '{data}', but {path} cannot be written or read: {cause.Message} Give this process write access to the folder, or name another one."
+                    $"Cluster:Data is '{data}', but {path} cannot be written or read: {cause.Message} "
+                        + "Give this process write access to the folder, or name another one."
                 );
             }
         }
     }
 
-    private static void Make(string path)
+    private static void Create(string path)
     {
-        // Written beside and moved whole: a second node of the folder, started at the same time, must not read half of it.
-        var own = $"{path}.{Environment.ProcessId}";
+        // Write a temporary file and rename it, so that a second node that starts at the same time never reads a
+        // partial secret.
+        var temporaryPath = $"{path}.{Environment.ProcessId}";
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         try
         {
-            using var file = new StreamWriter(own, options);
+            using var file = new StreamWriter(temporaryPath, options);
             file.Write(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)));
         }
         catch (IOException)
         {
-            File.Delete(own);
+            File.Delete(temporaryPath);
             throw;
         }
         try
         {
-            File.Move(own, path, overwrite: false);
+            File.Move(temporaryPath, path, overwrite: false);
         }
         catch (IOException) when (File.Exists(path))
         {
-            File.Delete(own);
-        } // The other one was first.
+            File.Delete(temporaryPath); // Another node created the secret first.
+        }
     }
 }

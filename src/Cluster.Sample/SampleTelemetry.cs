@@ -8,11 +8,14 @@ using OpenTelemetry.Trace;
 
 namespace ActorCluster.Sample;
 
-/// <summary>Sends metrics and traces to a collector, as OpenTelemetry's own variables say, and serves metrics to Prometheus. Both are off by default.</summary>
+/// <summary>
+/// Exports metrics and traces to a collector, as configured by OpenTelemetry's standard environment variables, and
+/// serves metrics to Prometheus. Both are off by default.
+/// </summary>
 internal sealed class SampleTelemetry
 {
-    private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
-    private const string Secret = "Metrics:Secret";
+    private const string EndpointKey = "OTEL_EXPORTER_OTLP_ENDPOINT";
+    private const string SecretKey = "Metrics:Secret";
     private const int SecretCharactersMin = 16;
 
     private readonly IConfiguration _settings;
@@ -22,25 +25,25 @@ internal sealed class SampleTelemetry
     public SampleTelemetry(IConfiguration settings)
     {
         _settings = settings;
-        var file = ((string[])[$"{Secret}File", $"{Secret}_File"]).FirstOrDefault(key =>
+        var fileKey = ((string[])[$"{SecretKey}File", $"{SecretKey}_File"]).FirstOrDefault(key =>
             !string.IsNullOrWhiteSpace(settings[key])
         );
-        _secret =
-            file is not null ? SecretFiles.Read(file, settings[file]!.Trim())
-            : settings[Secret]?.Trim() is { Length: > 0 } given ? given
-            : null;
+        if (fileKey is not null)
+            _secret = SecretFiles.Read(fileKey, settings[fileKey]!.Trim());
+        else if (settings[SecretKey]?.Trim() is { Length: > 0 } configured)
+            _secret = configured;
         if (
             _secret is not null
             && (_secret.Length < SecretCharactersMin || !_secret.All(character => character is > ' ' and <= '~'))
         )
             throw new ClusterStartException(
-                $"{Secret} needs at least {SecretCharactersMin} characters of ASCII, without spaces."
+                $"{SecretKey} needs at least {SecretCharactersMin} characters of ASCII, without spaces."
             );
     }
 
     public void AddTo(IServiceCollection services)
     {
-        var exports = _settings[Endpoint] is { Length: > 0 };
+        var exports = _settings[EndpointKey] is { Length: > 0 };
         if (!exports && _secret is null)
             return;
         var node = _settings["Cluster:Node:Name"] ?? Environment.MachineName;
@@ -58,26 +61,30 @@ internal sealed class SampleTelemetry
             telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter());
     }
 
-    /// <summary>Before the sign-in, which would take the bearer token for a user's.</summary>
+    /// <summary>
+    /// Maps <c>/metrics</c>. Call it before the sign-in middleware, which would treat the bearer token as a user's.
+    /// </summary>
     public void Serve(WebApplication app) => app.Map("/metrics", metrics =>
         {
-            metrics.Use(
-                (context, next) =>
-                    _secret is null
-                        ? RefuseAsync(
-                            context,
-                            StatusCodes.Status404NotFound,
-                            $"Metrics are off. Set {Secret} to serve them."
-                        )
-                    : !HasSecret(context.Request)
-                        ? RefuseAsync(context, StatusCodes.Status401Unauthorized, $"Send {Secret} as a bearer token.")
-                    : next(context)
-            );
+            metrics.Use(RequireSecretAsync);
             if (_secret is not null)
                 metrics.UseOpenTelemetryPrometheusScrapingEndpoint(_ => true);
         });
 
-    private static Task RefuseAsync(HttpContext context, int status, string reason)
+    private Task RequireSecretAsync(HttpContext context, RequestDelegate next)
+    {
+        if (_secret is null)
+            return RejectAsync(
+                context,
+                StatusCodes.Status404NotFound,
+                $"Metrics are off. Set {SecretKey} to serve them."
+            );
+        if (!HasSecret(context.Request))
+            return RejectAsync(context, StatusCodes.Status401Unauthorized, $"Send {SecretKey} as a bearer token.");
+        return next(context);
+    }
+
+    private static Task RejectAsync(HttpContext context, int status, string reason)
     {
         if (status == StatusCodes.Status401Unauthorized)
             context.Response.Headers.WWWAuthenticate = "Bearer";

@@ -1,6 +1,6 @@
 namespace ActorCluster.Sample;
 
-/// <summary>What <c>--help</c> prints.</summary>
+/// <summary>The text that <c>--help</c> prints.</summary>
 internal static class Usage
 {
     public const string Text = """
@@ -16,9 +16,10 @@ internal static class Usage
           --Cluster:SecretFile FILE      holds the secret that all nodes share
           --Metrics:SecretFile FILE      holds the bearer token of /metrics, which is off without one
 
-        Settings also come from appsettings.json and the environment (Cluster__Node__Name). docs/operations.md lists them all.
+        Settings also come from appsettings.json and the environment (Cluster__Node__Name).
+        docs/operations.md lists them all.
         """;
 
     public static bool IsAsked(string[] args) =>
-        args is ["help" or "/?", ..] || args.Any(word => word is "--help" or "-h" or "-?");
+        args is ["help" or "/?", ..] || args.Any(arg => arg is "--help" or "-h" or "-?");
 }

@@ -4,19 +4,23 @@ using System.ServiceProcess;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// One service for all incarnations of the node. The host's own support would report the service as stopped each time
-/// the node rejoins.
+/// Runs the node as a Windows service that stays running across the node's restarts. The generic host's own service
+/// support would report the service as stopped each time the node rejoins the cluster.
 /// </summary>
 [SupportedOSPlatform("windows")]
 internal sealed class WindowsService(Func<CancellationToken, Task<int>> run) : ServiceBase
 {
-    private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(60);
 
     private readonly CancellationTokenSource _stop = new();
     private Task _running = Task.CompletedTask;
 
-    /// <param name="folder">Has <c>appsettings.json</c>, and gets <c>data</c> and <c>errors.log</c>, which says why a start was refused.</param>
-    /// <param name="run">The node, until it is told to stop.</param>
+    /// <summary>Runs the service until it stops, and returns the exit code.</summary>
+    /// <param name="folder">
+    /// The working directory. It contains <c>appsettings.json</c>, and receives <c>data</c> and <c>errors.log</c>,
+    /// which explains a failed start.
+    /// </param>
+    /// <param name="run">Runs the node until its token is cancelled.</param>
     public static int Run(string folder, Func<CancellationToken, Task<int>> run)
     {
         Environment.CurrentDirectory = folder;
@@ -45,7 +49,9 @@ internal sealed class WindowsService(Func<CancellationToken, Task<int>> run) : S
             }
             if (_stop.IsCancellationRequested)
                 return;
-            // Windows starts a service again whose process has just ended, and leaves one that has said so: as those that need an operator.
+            // Windows restarts a service whose process simply exits, but not a service that reports that it has
+            // stopped. Report the stop after a graceful exit (0), and after a rejected start (64) or a database
+            // mismatch (78), which need an operator.
             if (ExitCode is 0 or 64 or 78)
                 _ = Task.Run(Stop);
             else
@@ -54,13 +60,13 @@ internal sealed class WindowsService(Func<CancellationToken, Task<int>> run) : S
 
     protected override void OnStop()
     {
-        RequestAdditionalTime(StopsWithin);
+        RequestAdditionalTime(StopTimeout);
         OnShutdown();
     }
 
     protected override void OnShutdown()
     {
         _stop.Cancel();
-        _running.Wait(StopsWithin);
+        _running.Wait(StopTimeout);
     }
 }

@@ -2,21 +2,22 @@ using System.Security.Claims;
 
 namespace ActorCluster.Sample.SignIn;
 
-/// <summary>Somebody who is signed in, in whatever way.</summary>
+/// <summary>Defines the roles, and creates the principal of a signed-in user for every sign-in method.</summary>
 internal static class Person
 {
     public const string User = "user";
 
-    /// <summary>Has the routes of operators, and makes accounts.</summary>
+    /// <summary>The role that may use the operator routes and manage accounts.</summary>
     public const string Admin = "admin";
 
-    /// <param name="name">Under which the cluster knows him.</param>
-    /// <param name="isAdmin">Whether he has the role <see cref="Admin"/> as well.</param>
-    /// <param name="way">How he was signed in.</param>
-    /// <param name="session">The id of the session that a cookie is to stand for; null for none.</param>
-    public static ClaimsPrincipal Of(string name, bool isAdmin, string way, string? session = null)
+    /// <summary>Creates the principal.</summary>
+    /// <param name="name">The user's id in the cluster.</param>
+    /// <param name="isAdmin">Whether the user also has the role <see cref="Admin"/>.</param>
+    /// <param name="method">The sign-in method, which becomes the authentication type.</param>
+    /// <param name="session">The id of the session to store in the cookie; null for none.</param>
+    public static ClaimsPrincipal Of(string name, bool isAdmin, string method, string? session = null)
     {
-        var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, name), new Claim(ClaimTypes.Role, User)], way);
+        var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, name), new Claim(ClaimTypes.Role, User)], method);
         if (isAdmin)
             identity.AddClaim(new Claim(ClaimTypes.Role, Admin));
         if (session is not null)

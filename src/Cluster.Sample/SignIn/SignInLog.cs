@@ -1,5 +1,6 @@
 namespace ActorCluster.Sample.SignIn;
 
+/// <summary>The log messages of the sign-in.</summary>
 internal static partial class SignInLog
 {
     [LoggerMessage(
@@ -12,11 +13,17 @@ internal static partial class SignInLog
     [LoggerMessage(
         2,
         LogLevel.Warning,
-        "{Provider} did not sign somebody in: {Reason} Check SignIn:Oidc, and that the provider knows this server's URL with /account/oidc/callback."
+        "{Provider} did not sign a user in: {Reason} "
+            + "Check SignIn:Oidc, and that the provider knows this server's URL with /account/oidc/callback."
     )]
     public static partial void ProviderFailed(this ILogger log, string provider, string reason);
 
-    [LoggerMessage(3, LogLevel.Warning, "The accounts cannot be reached, so nobody can sign in: {Reason}")]
+    [LoggerMessage(
+        3,
+        LogLevel.Warning,
+        "The accounts cannot be reached, so users cannot sign in: {Reason}",
+        EventName = "AccountsAway"
+    )]
     public static partial void AccountsAway(this ILogger log, string reason);
 
     [LoggerMessage(4, LogLevel.Debug, "A cookie's session could not be checked: {Reason}")]

@@ -3,50 +3,62 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Sample.SignIn;
 
-/// <summary>Section <c>SignIn</c>: who may use this server, and how it knows him. The same on every node.</summary>
+/// <summary>
+/// The configuration section <c>SignIn</c>, which defines who may use this server and how users are authenticated. It
+/// must be the same on every node.
+/// </summary>
 internal sealed class SignInOptions
 {
     private const string Section = "SignIn";
     private const string MustBeSwitch = "give true or false";
 
-    /// <summary>Accounts of this server, with passwords.</summary>
+    /// <summary>Whether this server has its own accounts with passwords.</summary>
     public bool Accounts { get; private set; } = true;
 
-    /// <summary>Whether people may make their own account. Where nobody has decided, only those at this machine may: whoever tries the server out needs no settings, and a server that others reach
-    /// takes in nobody unasked. Who can reach it cannot be told from its addresses, since a proxy may stand before them.</summary>
+    /// <summary>
+    /// Whether users may register themselves. Null, the default, allows it only from this machine, so that a local
+    /// trial needs no settings and a public server is not open by accident. The listening addresses do not show whether
+    /// the server is public, because a proxy may be in front of it.
+    /// </summary>
     public bool? Register { get; private set; }
 
-    /// <summary>Domain of the cookie, for nodes with several names below it; empty: the name in the browser's address line alone.</summary>
+    /// <summary>
+    /// The cookie's domain, for nodes with different host names under it. If it is empty, the cookie applies only to
+    /// the requested host.
+    /// </summary>
     public string Domain { get; private set; } = "";
 
-    /// <summary>Whether hosts of conferences may make links for people without an account.</summary>
+    /// <summary>Whether conference hosts may create links for guests, who have no account.</summary>
     public bool Guests { get; private set; } = true;
 
     public OidcOptions Oidc { get; } = new();
 
     public ProxyOptions Proxy { get; } = new();
 
-    /// <exception cref="ClusterStartException">Settings cannot be; one line for each.</exception>
+    /// <summary>Reads and validates the section.</summary>
+    /// <exception cref="ClusterStartException">Settings are invalid. The message has one line for each.</exception>
     public static SignInOptions From(IConfiguration configuration)
     {
         var options = new SignInOptions();
-        var faults = new List<string>();
-        foreach (
-            var (key, value) in configuration
-                .GetSection(Section)
-                .AsEnumerable(makePathsRelative: true)
-                .OrderBy(s => s.Key, StringComparer.Ordinal)
-        )
-            if (value is { Length: > 0 } && options.Take(key, value.Trim()) is { } fault)
-                faults.Add(
-                    $"{Section}:{key} is '{(key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value)}'; {fault}."
-                );
-        faults.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(fault => $"{Section}:{fault}"));
-        return faults.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', faults));
+        var errors = new List<string>();
+        var settings = configuration
+            .GetSection(Section)
+            .AsEnumerable(makePathsRelative: true)
+            .OrderBy(s => s.Key, StringComparer.Ordinal);
+        foreach (var (key, value) in settings)
+        {
+            if (value is { Length: > 0 } && options.Apply(key, value.Trim()) is { } error)
+            {
+                var shownValue = key.Contains("Secret", StringComparison.OrdinalIgnoreCase) ? "..." : value;
+                errors.Add($"{Section}:{key} is '{shownValue}'; {error}.");
+            }
+        }
+        errors.AddRange(options.Oidc.Faults().Concat(options.Proxy.Faults()).Select(error => $"{Section}:{error}"));
+        return errors.Count == 0 ? options : throw new ClusterStartException(string.Join('\n', errors));
     }
 
-    /// <returns>What would be right, where this is not.</returns>
-    private string? Take(string key, string value)
+    /// <summary>Applies one setting. Returns null if it is valid, and otherwise a hint on how to fix it.</summary>
+    private string? Apply(string key, string value)
     {
         // An entry of an array counts as one more value of its list.
         switch (key.ToUpperInvariant().TrimEnd("0123456789:".ToCharArray()))

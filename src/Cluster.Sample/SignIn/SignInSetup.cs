@@ -12,7 +12,10 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorCluster.Sample.SignIn;
 
-/// <summary>Puts sign-in into the server: accounts with passwords, an OpenID Connect provider, a proxy; and <c>?user=</c> for this machine.</summary>
+/// <summary>
+/// Adds sign-in to the server: accounts with passwords, an OpenID Connect provider, an authenticating proxy, and
+/// <c>?user=</c> for requests from this machine.
+/// </summary>
 internal static class SignInSetup
 {
     public const string Cookie = CookieAuthenticationDefaults.AuthenticationScheme;
@@ -20,9 +23,10 @@ internal static class SignInSetup
     /// <summary>Part of the format of the stored cookie keys.</summary>
     public const string KeyPurpose = "actorcluster sample cookies v1";
 
-    /// <param name="services">The server's.</param>
-    /// <param name="configuration">With <c>SignIn</c>.</param>
-    /// <exception cref="ClusterStartException">Settings cannot be.</exception>
+    /// <summary>Registers the sign-in services and the cookie authentication.</summary>
+    /// <param name="services">The server's services.</param>
+    /// <param name="configuration">The configuration that contains the section <c>SignIn</c>.</param>
+    /// <exception cref="ClusterStartException">Settings are invalid.</exception>
     public static void AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
         var options = SignInOptions.From(configuration);
@@ -59,7 +63,8 @@ internal static class SignInSetup
                     SameSite = SameSiteMode.Lax,
                     IsEssential = true,
                 };
-                cookie.SlidingExpiration = false; // With it, whoever stays keeps for ever a role that he has lost.
+                // With sliding expiration, an active user would keep a revoked role forever.
+                cookie.SlidingExpiration = false;
                 cookie.ExpireTimeSpan = SessionTable.Lifetime;
                 cookie.Events.OnValidatePrincipal = context =>
                     context.HttpContext.RequestServices.GetRequiredService<SessionCheck>().ValidateAsync(context);
@@ -67,19 +72,20 @@ internal static class SignInSetup
                     context
                         .HttpContext.RequestServices.GetRequiredService<SessionCheck>()
                         .EndReplacedAsync(context.HttpContext);
-                // Programs ask too: whoever is not let in is told so, and pages know where to sign in.
+                // Only the control centre's page is redirected. Programs need a status code, and the other pages find
+                // the sign-in page themselves.
                 cookie.Events.OnRedirectToLogin = context =>
                     context.Request.Path.Value is "/cluster" or "/cluster/"
                         ? Results.Redirect("/sign-in.html?return=/cluster").ExecuteAsync(context.HttpContext)
-                        : Refuse(context, StatusCodes.Status401Unauthorized);
-                cookie.Events.OnRedirectToAccessDenied = context => Refuse(context, StatusCodes.Status403Forbidden);
+                        : Reject(context, StatusCodes.Status401Unauthorized);
+                cookie.Events.OnRedirectToAccessDenied = context => Reject(context, StatusCodes.Status403Forbidden);
             });
         if (options.Oidc.IsOn)
             OidcSignIn.Add(authentication, options.Oidc);
         ShareCookies(services);
     }
 
-    /// <summary>Has the node make the tables of accounts and sessions.</summary>
+    /// <summary>Adds the migrations for accounts and sessions to the node, and the refresh of display names.</summary>
     public static AkkaConfigurationBuilder WithAccounts(this AkkaConfigurationBuilder akka)
     {
         var node = ClusterNode.Of(akka);
@@ -88,7 +94,9 @@ internal static class SignInSetup
         return akka;
     }
 
-    /// <summary>Between static files, which are for everybody, and the routes.</summary>
+    /// <summary>
+    /// Adds the sign-in middleware. Call it after the static files, which are public, and before the routes.
+    /// </summary>
     public static void UseSignIn(this WebApplication app)
     {
         var proxy = app.Services.GetRequiredService<ProxySignIn>();
@@ -96,8 +104,8 @@ internal static class SignInSetup
         app.UseCookiePolicy(
             new CookiePolicyOptions
             {
-                OnAppendCookie = cookie => Fit(cookie.Context, cookie.CookieOptions),
-                OnDeleteCookie = cookie => Fit(cookie.Context, cookie.CookieOptions),
+                OnAppendCookie = cookie => AdjustSecureFlag(cookie.Context, cookie.CookieOptions),
+                OnDeleteCookie = cookie => AdjustSecureFlag(cookie.Context, cookie.CookieOptions),
             }
         );
         app.UseAuthentication();
@@ -110,14 +118,16 @@ internal static class SignInSetup
         if (app.Services.GetRequiredService<SignInOptions>().Accounts)
             FirstAdmin.AnnounceAfterStart(app);
 
-        // All cookies are made Secure. Of those, Safari keeps none for http://localhost, where nobody listens in.
-        void Fit(HttpContext context, CookieOptions cookie) =>
+        // All cookies are Secure, except over plain HTTP from this machine. Safari discards Secure cookies for
+        // http://localhost, and loopback traffic cannot be intercepted on the network.
+        void AdjustSecureFlag(HttpContext context, CookieOptions cookie) =>
             cookie.Secure &= context.Request.IsHttps || !proxy.IsAtThisMachine(context);
     }
 
     private static void ShareCookies(IServiceCollection services)
     {
-        services.AddDataProtection().SetApplicationName("ActorCluster.Sample"); // By default each folder that a server is started in has cookies of its own.
+        // The default application name depends on the working directory, so nodes could not read each other's cookies.
+        services.AddDataProtection().SetApplicationName("ActorCluster.Sample");
         services
             .AddOptions<KeyManagementOptions>()
             .Configure<SampleStore, SecretBox>(
@@ -126,7 +136,7 @@ internal static class SignInSetup
         SharedKeyRing.AddTo(services);
     }
 
-    private static Task Refuse(RedirectContext<CookieAuthenticationOptions> context, int status)
+    private static Task Reject(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
         context.Response.StatusCode = status;
         return Task.CompletedTask;

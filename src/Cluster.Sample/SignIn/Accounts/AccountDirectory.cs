@@ -1,0 +1,99 @@
+using System.Security.Claims;
+using ActorCluster.Presence;
+using ActorCluster.Search;
+using ActorCluster.Storage;
+using ActorCluster.Users;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>
+/// The sample's user directory. It resolves names by the same rules as the sign-in. Users without an account, who come
+/// from a proxy or <c>?user=</c>, are identified by their exact names.
+/// </summary>
+internal sealed class AccountDirectory(
+    SampleStore store,
+    AccountBook profileRepository,
+    IPresence presence,
+    SignInOptions options
+) : IUserDirectory
+{
+    private readonly string _accounts = store.Address.Table("sample_account");
+    private readonly string _profiles = store.Address.Table("sample_profile");
+    private readonly string _lookalikesSql = NameLooks.Namesakes(store.Address);
+
+    public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
+    {
+        if (AcceptsAnyName(caller))
+            return name;
+        var accounts = await ReadNamesAsync(
+            $"SELECT name FROM {_accounts} WHERE skeleton = @skeleton",
+            ("skeleton", Skeleton.Of(name))
+        );
+        if (accounts.Contains(name) || (options.Proxy.Header.Length > 0 && name.StartsWith('@')))
+            return name;
+        // A user who has connected under exactly this name must not be resolved to an account with a similar name.
+        if (await presence.OfAsync([name], cancel) is [{ IsOnline: true } or { LastSeen: not null }])
+            return name;
+        return accounts.FirstOrDefault() ?? await FindByDisplayNameAsync(name);
+    }
+
+    public async ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
+        ClaimsPrincipal caller,
+        IReadOnlyList<string> ids,
+        CancellationToken cancel
+    )
+    {
+        var sql = store.Address.Sql;
+        var accounts = await ReadProfilesAsync(
+            new(sql.Among("a.name", "ids"), ("ids", sql.List(ids))) { IsLookup = true }
+        );
+        var others = ids.Where(id => AcceptsAnyName(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')));
+        return [.. accounts.UnionBy(others.Select(id => new UserProfile(id, id)), profile => profile.Id)];
+    }
+
+    public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(
+        ClaimsPrincipal caller,
+        string text,
+        int limit,
+        CancellationToken cancel
+    )
+    {
+        var (condition, values) = profileRepository.Matching(text);
+        var where = $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit";
+        return await ReadProfilesAsync(new(where, [.. values, ("limit", limit)]));
+    }
+
+    /// <summary>
+    /// Returns whether the caller was identified by <c>?user=</c>. For such a caller, every name is a valid user.
+    /// </summary>
+    private static bool AcceptsAnyName(ClaimsPrincipal caller) =>
+        caller.Identity?.AuthenticationType == SampleIdentity.Way;
+
+    /// <summary>Returns the account that has this display name, or null unless there is exactly one.</summary>
+    private async Task<string?> FindByDisplayNameAsync(string name) =>
+        await ReadProfilesAsync(new("p.folded = @folded AND p.folded <> '' LIMIT 2", ("folded", TextFold.Of(name))))
+            is [var only]
+            ? only.Id
+            : null;
+
+    private Task<List<UserProfile>> ReadProfilesAsync(StoreStatement where) =>
+        store.Reader.ReadAsync(
+            where with
+            {
+                Sql = $"""
+                SELECT a.name, coalesce(nullif(p.display_name, ''), a.name), coalesce(p.is_locked, 0),
+                    CASE WHEN EXISTS({_lookalikesSql}) THEN 1 ELSE 0 END
+                FROM {_accounts} a LEFT JOIN {_profiles} p ON p.name = a.name
+                WHERE {where.Sql}
+                """,
+            },
+            row => new UserProfile(row.GetString(0), row.GetString(1))
+            {
+                IsLocked = row.GetInt32(2) != 0,
+                IsAmbiguous = row.GetInt32(3) != 0,
+            }
+        );
+
+    private Task<List<string>> ReadNamesAsync(string sql, params (string Name, object Value)[] values) =>
+        store.Reader.ReadAsync(new StoreStatement(sql, values), row => row.GetString(0));
+}

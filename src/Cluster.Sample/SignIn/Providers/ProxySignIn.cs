@@ -1,0 +1,132 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>
+/// Middleware that takes the user, the scheme and the client address from forwarded headers. It trusts those headers
+/// only from the configured proxy.
+/// </summary>
+internal sealed class ProxySignIn(ProxyOptions proxy)
+{
+    /// <summary>
+    /// The prefix of the names of users whom the proxy authenticates. No other name can start with it.
+    /// </summary>
+    private const string UserPrefix = "@";
+
+    /// <summary>
+    /// Restores the scheme that the browser used, so that the redirect URL for an OpenID provider matches the browser's
+    /// URL.
+    /// </summary>
+    public Task SeeThrough(HttpContext context, RequestDelegate next)
+    {
+        if (
+            proxy.IsAt(context.Connection.RemoteIpAddress)
+            && context.Request.Headers["X-Forwarded-Proto"].ToString() is "http" or "https"
+        )
+            context.Request.Scheme = context.Request.Headers["X-Forwarded-Proto"].ToString();
+        return next(context);
+    }
+
+    /// <summary>
+    /// Sets the user from the proxy's header. In requests from the proxy <c>?user=</c> is ignored, because through a
+    /// proxy on this machine every user would appear to be local.
+    /// </summary>
+    public Task Identify(HttpContext context, RequestDelegate next)
+    {
+        var address = context.Connection.RemoteIpAddress;
+        var user = proxy.Header.Length > 0 ? context.Request.Headers[proxy.Header].ToString().Trim() : "";
+        if (!proxy.IsAt(address))
+            return user.Length == 0
+                ? SampleIdentity.FromQueryOnLoopback(context, next)
+                : Reject(
+                    context,
+                    $"The header {proxy.Header} is believed from the proxy alone, "
+                        + $"and this request came from {address}. "
+                        + "Connect through the proxy, or leave the header out; SignIn:Proxy:From names the proxy."
+                );
+        if (user.Length == 0)
+            return next(context);
+        if (user.Length > AccountName.CharactersMax - UserPrefix.Length || user.Any(char.IsControl))
+            return Reject(
+                context,
+                $"The proxy names a user of {user.Length} characters in {proxy.Header}; "
+                    + $"{AccountName.CharactersMax - UserPrefix.Length} are allowed, and no control characters."
+            );
+        context.User = Person.Of(UserPrefix + user, IsAdmin(context.Request.Headers), "proxy");
+        return next(context);
+    }
+
+    /// <summary>Returns whether the request comes from this machine, and not through a proxy.</summary>
+    public bool IsAtThisMachine(HttpContext context) =>
+        !proxy.IsAt(context.Connection.RemoteIpAddress) && SampleIdentity.IsAtThisMachine(context);
+
+    /// <summary>
+    /// Returns the client's address as a key for throttling. An IPv6 /64 network counts as one address, because one
+    /// machine can use all of it.
+    /// </summary>
+    public string SourceOf(HttpContext context)
+    {
+        var address = GetClientAddress(context);
+        if (address is null)
+            return "";
+        if (address.IsIPv4MappedToIPv6)
+            address = address.MapToIPv4();
+        return address.AddressFamily == AddressFamily.InterNetworkV6
+            ? Convert.ToHexString(address.GetAddressBytes().AsSpan(0, 8))
+            : address.ToString();
+    }
+
+    /// <summary>Returns the user agent and the client address, by which a user can tell their sessions apart.</summary>
+    public (string Agent, string Address) DeviceOf(HttpContext context)
+    {
+        var address = GetClientAddress(context);
+        var agent = string.Concat(
+            context.Request.Headers.UserAgent.ToString().Where(c => c is >= ' ' and <= '~').Take(300)
+        );
+        return (agent, $"{(address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address)}");
+    }
+
+    /// <summary>
+    /// Replaces the remote address with the client's, for the gateway. It must run after sign-in, which needs the
+    /// proxy's address.
+    /// </summary>
+    public Task ShowBrowser(HttpContext context, RequestDelegate next)
+    {
+        context.Connection.RemoteIpAddress = GetClientAddress(context);
+        return next(context);
+    }
+
+    private IPAddress? GetClientAddress(HttpContext context)
+    {
+        var address = context.Connection.RemoteIpAddress;
+        // Each proxy appends its client's address. Only entries that a trusted proxy appended are used, because anyone
+        // could have written the entries to their left.
+        var forwardedFor = context
+            .Request.Headers["X-Forwarded-For"]
+            .ToString()
+            .Split(',', StringSplitOptions.TrimEntries);
+        for (var i = forwardedFor.Length - 1; i >= 0 && proxy.IsAt(address); i--)
+        {
+            // Some proxies include the port.
+            if (!IPEndPoint.TryParse(forwardedFor[i], out var endpoint))
+                break;
+            address = endpoint.Address;
+        }
+        return address;
+    }
+
+    private bool IsAdmin(IHeaderDictionary headers) =>
+        proxy.Admin is { } rule
+        && headers[rule.Name]
+            .ToString()
+            .Split(',', StringSplitOptions.TrimEntries)
+            .Contains(rule.Value, StringComparer.Ordinal);
+
+    private static Task Reject(HttpContext context, string reason)
+    {
+        context.Response.StatusCode = StatusCodes.Status403Forbidden;
+        context.Response.ContentType = "text/plain; charset=utf-8";
+        return context.Response.WriteAsync(reason + "\n");
+    }
+}

@@ -1,0 +1,39 @@
+using System.Net;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>Checks the origin and the host name of a browser's request.</summary>
+internal static class SafeOrigin
+{
+    /// <summary>
+    /// Returns whether the request comes from a page of another site. Browsers always send an origin with a POST; other
+    /// programs send none.
+    /// </summary>
+    public static bool IsForeign(HttpRequest request) =>
+        request.Headers.Origin.ToString() is { Length: > 0 } origin
+        && !(
+            Uri.TryCreate(origin, UriKind.Absolute, out var page)
+            && page.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>
+    /// Returns whether the browser would discard a Secure cookie, which it keeps only for HTTPS and for its own
+    /// machine. An HTTPS origin also counts as HTTPS, because a proxy may have terminated TLS.
+    /// </summary>
+    public static bool LosesCookies(HttpRequest request) =>
+        !request.IsHttps
+        && !request.Headers.Origin.ToString().StartsWith("https://", StringComparison.OrdinalIgnoreCase)
+        && !AsksOwnMachine(request);
+
+    /// <summary>
+    /// Returns whether the requested host is localhost or a loopback address, as opposed to a DNS name that a third
+    /// party could point at this machine.
+    /// </summary>
+    public static bool AsksOwnMachine(HttpRequest request)
+    {
+        var host = request.Host.Host;
+        return host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+            || host.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
+            || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+    }
+}

@@ -1,0 +1,10 @@
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>Builds URLs of the sign-in page.</summary>
+internal static class SignInPage
+{
+    /// <summary>
+    /// Returns the URL that shows an error. <paramref name="problem"/> must be a code for which the page has a message.
+    /// </summary>
+    public static string WithProblem(string problem) => $"/sign-in.html?problem={problem}";
+}

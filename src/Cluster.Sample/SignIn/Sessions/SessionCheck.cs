@@ -1,0 +1,96 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>Validates the session in each request's cookie against the database.</summary>
+internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> log)
+{
+    public const string Claim = "sid";
+
+    private const int RememberedMax = 100_000;
+    private static readonly object s_uncheckedKey = new();
+
+    /// <summary>
+    /// The last known validity of each session. It is used while the database is unavailable, when admins need the
+    /// control centre most.
+    /// </summary>
+    private readonly ConcurrentDictionary<string, bool> _remembered = new(StringComparer.Ordinal);
+
+    public static string? SessionOf(ClaimsPrincipal user) => user.FindFirstValue(Claim);
+
+    /// <summary>
+    /// Responds with 503 if the request's cookie could not be validated. The pages would treat any other rejection as a
+    /// sign-out.
+    /// </summary>
+    public static Task RefuseUnchecked(HttpContext context, RequestDelegate next)
+    {
+        var path = context.Request.Path;
+        if (
+            !context.Items.ContainsKey(s_uncheckedKey)
+            || path.StartsWithSegments("/health")
+            || path.StartsWithSegments("/CAMServer")
+            || path == "/cluster/status"
+        )
+            return next(context);
+        return Rejection.Unavailable.SendAsync(context);
+    }
+
+    public async Task ValidateAsync(CookieValidatePrincipalContext context)
+    {
+        var user = context.Principal!;
+        var name = user.Identity!.Name!;
+        var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
+        var isOfEarlierRelease = SessionOf(user) is null;
+        var id = SessionOf(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
+        if (isOfEarlierRelease)
+            ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
+
+        bool isValid;
+        try
+        {
+            var found = await sessions.ReadAsync([id]);
+            if (isOfEarlierRelease && found.Count == 0)
+            {
+                sessions.Adopt(id, name, issued);
+                found = await sessions.ReadAsync([id]);
+            }
+
+            isValid = found.GetValueOrDefault(id);
+            Remember(id, isValid);
+        }
+        catch (Exception cause) when (cause is DbException or IOException or TimeoutException)
+        {
+            if (!_remembered.TryGetValue(id, out isValid))
+            {
+                log.SessionUnchecked(cause.Message);
+                context.HttpContext.Items[s_uncheckedKey] = true;
+            }
+        }
+
+        if (!isValid)
+            context.RejectPrincipal();
+    }
+
+    /// <summary>
+    /// Ends the session of a cookie that a new sign-in replaces. No sign-out could end it afterwards.
+    /// </summary>
+    public async Task EndReplacedAsync(HttpContext context)
+    {
+        if (
+            (await context.AuthenticateAsync(SignInSetup.Cookie)).Principal is { } previous
+            && SessionOf(previous) is { } id
+        )
+            sessions.End(id);
+    }
+
+    public void Remember(string id, bool lasts)
+    {
+        if (!_remembered.ContainsKey(id) && _remembered.Count >= RememberedMax)
+            _remembered.Clear();
+        _remembered[id] = lasts;
+    }
+}

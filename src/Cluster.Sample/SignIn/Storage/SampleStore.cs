@@ -1,0 +1,66 @@
+using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Sample.SignIn;
+
+/// <summary>
+/// The sample's own tables in the cluster's database. The node applies their migrations with its own.
+/// </summary>
+internal sealed class SampleStore(StoreAddress store)
+{
+    /// <summary>
+    /// The migrations. Their SQL works on both databases, because a restore copies the tables from SQLite to
+    /// PostgreSQL.
+    /// </summary>
+    public static readonly Migration[] Migrations =
+    [
+        new("sample", 1, _ => [CreateAccountTableSql, CreateFirstAdminTableSql, CreateKeyTableSql]),
+        new("sample", 2, _ => SessionTable.Statements),
+        new("sample", 3, _ => [AccountBook.Table, SessionTable.Devices]),
+        new("sample", 4, _ => [NameLooks.Table]),
+    ];
+
+    private const string CreateAccountTableSql =
+        "CREATE TABLE IF NOT EXISTS sample_account"
+        + "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, "
+        + "subject TEXT UNIQUE, is_admin INTEGER NOT NULL)";
+
+    /// <summary>This table has one row, whose code is empty once it was used.</summary>
+    private const string CreateFirstAdminTableSql =
+        "CREATE TABLE IF NOT EXISTS sample_first_admin(one INTEGER PRIMARY KEY, code TEXT NOT NULL)";
+
+    private const string CreateKeyTableSql =
+        "CREATE TABLE IF NOT EXISTS sample_key(number BIGINT PRIMARY KEY, data TEXT NOT NULL)";
+
+    private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly SemaphoreSlim _connectionSlot = new(1);
+
+    public StoreAddress Address => store;
+
+    /// <summary>Runs the reads that every request needs, using the node's connection pool.</summary>
+    public StoreReader Reader { get; } = new(store, connectionsMax: 2);
+
+    /// <summary>
+    /// Opens a dedicated connection. Only one can be open at a time. The call blocks, as ASP.NET Core's repository of
+    /// cookie keys has to.
+    /// </summary>
+    /// <exception cref="IOException">The database is unavailable or busy.</exception>
+    public SampleSession Open()
+    {
+        if (!_connectionSlot.Wait(OpenTimeout))
+            throw new IOException("The database is busy.");
+        try
+        {
+            return new SampleSession(
+                SampleSession.Wait(store.OpenAsync(SessionKind.Writer, SqliteOpenMode.ReadWrite)),
+                () => _connectionSlot.Release()
+            );
+        }
+        catch
+        {
+            _connectionSlot.Release();
+            throw;
+        }
+    }
+}
