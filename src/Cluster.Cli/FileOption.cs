@@ -7,7 +7,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
 
-/// <summary>The file stores that a verb has: what a node would take from the environment, and over that what <c>--files</c> says.</summary>
+/// <summary>
+/// The <c>--files</c> option. It configures a verb's file stores from the environment variables that a node would use,
+/// overridden by the option's values.
+/// </summary>
 internal static class FileOption
 {
     private const string Section = "Cluster:Files:";
@@ -15,38 +18,40 @@ internal static class FileOption
     public static readonly Option<string[]> Settings = new("--files")
     {
         Description =
-            "A setting of Cluster:Files, such as Folder=/mnt/chat; else Cluster__Files__Folder. May be repeated.",
+            "A setting of Cluster:Files, such as Folder=/mnt/chat. Overrides Cluster__Files__Folder. May be repeated.",
         Recursive = true,
     };
 
-    /// <exception cref="RefusalException">A setting is wrong.</exception>
-    public static FileContents Open(ParseResult given, StoreAddress store)
+    /// <summary>Opens the configured file stores.</summary>
+    /// <exception cref="RefusalException">A setting is invalid.</exception>
+    public static FileContents Open(ParseResult parseResult, StoreAddress store)
     {
         var values = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
         {
-            if (KeyOf($"{variable.Key}").StartsWith(Section, StringComparison.OrdinalIgnoreCase))
-                values[KeyOf($"{variable.Key}")] = $"{variable.Value}";
+            if (ToSettingKey($"{variable.Key}").StartsWith(Section, StringComparison.OrdinalIgnoreCase))
+                values[ToSettingKey($"{variable.Key}")] = $"{variable.Value}";
         }
 
-        foreach (var setting in given.GetValue(Settings) ?? [])
+        foreach (var setting in parseResult.GetValue(Settings) ?? [])
         {
             if (setting.Split('=', 2) is not [var name, var value])
                 throw new RefusalException("--files takes KEY=VALUE, such as Folder=/mnt/chat.");
-            var key = KeyOf(name);
+            var key = ToSettingKey(name);
             values[key.StartsWith(Section, StringComparison.OrdinalIgnoreCase) ? key : Section + key] = value;
         }
 
         var options = new ClusterOptions();
-        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Faults()) is [var fault, ..])
-            throw new RefusalException(fault);
+        if (ClusterOptionsBinder.Bind(options, values).AddRange(options.Files.Faults()) is [var error, ..])
+            throw new RefusalException(error);
         var contents = new FileContents(store);
         contents.Stores.Configure(options.Files, S3Services.Support, []);
-        if (SecretOfEnvironment() is { Length: > 0 } secret)
+        if (ReadSecretFromEnvironment() is { Length: > 0 } secret)
             contents.Owners.Secrets = CommaList.Split(secret);
         return contents;
     }
 
+    /// <summary>Checks that the database has the tables for file stores.</summary>
     /// <exception cref="RefusalException">The database has no tables for file stores.</exception>
     public static async Task ExpectTablesAsync(StoreAddress store)
     {
@@ -66,10 +71,10 @@ internal static class FileOption
         }
     }
 
-    private static string? SecretOfEnvironment() =>
+    private static string? ReadSecretFromEnvironment() =>
         Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file
             ? SecretFiles.Read("Cluster__SecretFile", file)
             : Environment.GetEnvironmentVariable("Cluster__Secret");
 
-    private static string KeyOf(string name) => name.Trim().Replace("__", ":", StringComparison.Ordinal);
+    private static string ToSettingKey(string name) => name.Trim().Replace("__", ":", StringComparison.Ordinal);
 }

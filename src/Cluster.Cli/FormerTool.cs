@@ -4,7 +4,10 @@ using System.Runtime.InteropServices;
 
 namespace ActorCluster.Cli;
 
-/// <summary>The former engine's tool, which lies beside this one and is started as a process, so that its verbs and flags go on as they are.</summary>
+/// <summary>
+/// Runs the classic engine's tool, which is installed in the folder <c>former</c> next to this tool. It runs as a
+/// separate process, so that its verbs and flags keep working unchanged.
+/// </summary>
 internal static class FormerTool
 {
     public static readonly Option<bool> Flag = new("--former")
@@ -13,25 +16,26 @@ internal static class FormerTool
         Recursive = true,
     };
 
-    /// <summary>Those that only it has.</summary>
-    public static readonly (string Name, string Does)[] Verbs =
+    /// <summary>The verbs that only the classic tool has.</summary>
+    public static readonly (string Name, string Description)[] Verbs =
     [
         ("reappend", "restores rows that a database has lost."),
         ("recover", "returns a database to service after it has lost commits."),
-        ("replay", "plays one simulated run again."),
-        ("simulate", "plays seeded faults in virtual time."),
+        ("replay", "replays one simulated run."),
+        ("simulate", "simulates seeded faults in virtual time."),
     ];
 
-    public static bool IsMeant(string[] words) =>
-        words.Contains(Flag.Name)
-        || words.FirstOrDefault(w => w != Output.Json.Name) switch
+    /// <summary>Returns whether the command line is for the classic tool.</summary>
+    public static bool IsMeant(string[] args) =>
+        args.Contains(Flag.Name)
+        || args.FirstOrDefault(arg => arg != Output.Json.Name) switch
         {
-            "move" => words.Any(w => w.StartsWith("--from", StringComparison.Ordinal)),
+            "move" => args.Any(arg => arg.StartsWith("--from", StringComparison.Ordinal)),
             var verb => Verbs.Any(v => v.Name == verb),
         };
 
-    /// <summary>With this process's input and output; returns its exit code.</summary>
-    public static async Task<int> RunAsync(string[] words)
+    /// <summary>Runs the classic tool with this process's input and output, and returns its exit code.</summary>
+    public static async Task<int> RunAsync(string[] args)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "former", "ActorCluster.Cli.dll");
         var dotnet = Path.GetFullPath(
@@ -45,9 +49,9 @@ internal static class FormerTool
         );
         using var process = Process.Start(
             File.Exists(dotnet) ? dotnet : "dotnet",
-            [tool, .. words.Where(w => w != Flag.Name)]
+            [tool, .. args.Where(arg => arg != Flag.Name)]
         );
-        using var stopped = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => process.Kill());
+        using var onTerminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => process.Kill());
         await process.WaitForExitAsync().ConfigureAwait(false);
         return process.ExitCode;
     }

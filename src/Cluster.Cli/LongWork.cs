@@ -8,38 +8,56 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
 
-/// <summary>A verb was begun and not finished. The message says what is left, and what to do next.</summary>
+/// <summary>A verb started its work but did not finish it. The message says what remains and what to do next.</summary>
 internal sealed class UnfinishedException(string message, int exitCode = 1) : Exception(message)
 {
     public int ExitCode => exitCode;
 }
 
-/// <summary>Runs work that may take hours: it prints the progress, and says what a signal or a failure has left.</summary>
-/// <param name="given">The verb.</param>
-/// <param name="tally">Kept by the work.</param>
-/// <param name="nextStep">What to do about work that has stopped half-way, as a sentence.</param>
-internal sealed class LongWork(ParseResult given, FileTally tally, string nextStep)
+/// <summary>
+/// Runs an operation that may take hours. It prints the progress, and reports how far the operation got if a signal or
+/// a failure stops it.
+/// </summary>
+/// <param name="parseResult">The parsed command line.</param>
+/// <param name="tally">The progress counters, which the operation updates.</param>
+/// <param name="nextStep">A sentence that tells the operator what to do if the operation stops halfway.</param>
+internal sealed class LongWork(ParseResult parseResult, FileTally tally, string nextStep)
 {
-    private static readonly TimeSpan s_progressEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>After a signal, the work gets so long to clean up. It must be safe to end it at any moment anyway.</summary>
-    private static readonly TimeSpan s_stopsWithin = TimeSpan.FromSeconds(3);
+    /// <summary>
+    /// The time that the operation gets to clean up after a signal. It must be safe to kill it at any moment anyway.
+    /// </summary>
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(3);
 
-    /// <summary>Whether it has changed something, so that a failure is more than a rejection.</summary>
+    /// <summary>
+    /// Returns whether the operation has changed anything. Only then is a failure reported as unfinished work.
+    /// </summary>
     public Func<bool> HasBegun { get; init; } = static () => true;
 
-    /// <summary>The outcome names only the first few problems, so this prints the others beside the progress.</summary>
-    public static FileTally TallyThatNamesAll(ParseResult given) =>
-        new() { FurtherProblem = problem => given.InvocationConfiguration.Error.WriteLine(Output.Plain(problem)) };
+    /// <summary>
+    /// Creates a tally that prints further problems to standard error, because the final report lists only the first
+    /// few.
+    /// </summary>
+    public static FileTally TallyThatNamesAll(ParseResult parseResult) =>
+        new()
+        {
+            FurtherProblem = problem => parseResult.InvocationConfiguration.Error.WriteLine(Output.Plain(problem)),
+        };
 
-    /// <summary>Whether it is a failure of a disk, a store or the database, and no bug.</summary>
+    /// <summary>
+    /// Returns whether the exception is a failure of a disk, a file store or the database, as opposed to a bug.
+    /// </summary>
     public static bool IsFailure(Exception cause) =>
         cause is BackupException or HostException || StoreUnavailableException.IsCause(cause);
 
-    /// <exception cref="UnfinishedException">It was interrupted, or has failed after it had begun.</exception>
+    /// <summary>Runs the operation until it ends, or until SIGINT or SIGTERM arrives.</summary>
+    /// <exception cref="UnfinishedException">
+    /// The operation was interrupted, or failed after it had changed something.
+    /// </exception>
     public async Task RunAsync(Func<CancellationToken, Task> work)
     {
-        var verb = given.CommandResult.Command.Name;
+        var verb = parseResult.CommandResult.Command.Name;
         var signalled = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var interrupt = OnSignal(PosixSignal.SIGINT, 130);
         using var terminate = OnSignal(PosixSignal.SIGTERM, 143);
@@ -47,12 +65,12 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
         var cancel = stop.Token;
         var running = Task.Run(() => work(cancel), CancellationToken.None); // SQLite's driver blocks its thread.
         var ended = Task.WhenAny(running, signalled.Task);
-        while (await Task.WhenAny(ended, Task.Delay(s_progressEvery)).ConfigureAwait(false) != ended)
-            await given.InvocationConfiguration.Error.WriteLineAsync(Progress).ConfigureAwait(false);
+        while (await Task.WhenAny(ended, Task.Delay(s_progressInterval)).ConfigureAwait(false) != ended)
+            await parseResult.InvocationConfiguration.Error.WriteLineAsync(Progress).ConfigureAwait(false);
 
         if (signalled.Task.IsCompleted)
         {
-            await Task.WhenAny(Task.WhenAll(stop.CancelAsync(), running), Task.Delay(s_stopsWithin))
+            await Task.WhenAny(Task.WhenAll(stop.CancelAsync(), running), Task.Delay(s_stopTimeout))
                 .ConfigureAwait(false);
             if (!running.IsCompletedSuccessfully)
                 throw new UnfinishedException(
@@ -80,9 +98,13 @@ internal sealed class LongWork(ParseResult given, FileTally tally, string nextSt
             PosixSignalRegistration.Create(signal, context => context.Cancel = signalled.TrySetResult(exitCode));
     }
 
-    /// <summary>Files come and go meanwhile, so the total may be overtaken.</summary>
+    /// <summary>
+    /// The progress as text. Files are added and deleted during the operation, so the count can exceed the initial
+    /// total.
+    /// </summary>
     private string Progress =>
         tally.Total == 0
             ? tally.Stage
-            : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, {ByteSize.Describe(tally.Bytes)}";
+            : $"{tally.Stage}: {tally.Files:N0} of {Math.Max(tally.Total, tally.Files):N0} files, "
+                + ByteSize.Describe(tally.Bytes);
 }

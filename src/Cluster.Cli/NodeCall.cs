@@ -9,34 +9,38 @@ using ActorCluster.Files;
 
 namespace ActorCluster.Cli;
 
-/// <summary>Asks a running node, with a token in place of the secret.</summary>
-internal sealed class NodeCall(ParseResult given)
+/// <summary>
+/// Calls the admin API of a running node. It authenticates with a token that is signed with the cluster's secret, so
+/// the secret itself is never sent.
+/// </summary>
+internal sealed class NodeCall(ParseResult parseResult)
 {
     public static readonly Option<string> Url = new("--url")
     {
-        Description = "Any node; else ACTORCLUSTER_URL, or http://localhost:8080.",
+        Description = "The URL of any node. Default: ACTORCLUSTER_URL, or http://localhost:8080.",
         Recursive = true,
     };
 
     private static readonly Option<string> SecretFile = new("--secret-file")
     {
-        Description = "Holds the cluster's secret; else Cluster__Secret, or data/secret.",
+        Description = "A file with the cluster's secret. Default: Cluster__Secret, or data/secret.",
         Recursive = true,
     };
     private static readonly Option<string> Cluster = new("--cluster")
     {
-        Description = "Id of the cluster that is meant; else the node is asked.",
+        Description = "The id of the intended cluster. By default, the node is asked for it.",
         Recursive = true,
     };
 
-    private const int AnswerBytesMax = 32 << 20;
+    private const int ResponseBytesMax = 32 << 20;
 
-    private static readonly TimeSpan AnswersWithin = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// A switch waits for a hook, which may be given ten minutes. An erasure or an export may first search the journal for the user.
+    /// The timeout for slow requests. A switch waits for a hook, whose timeout can be ten minutes. An erasure or an
+    /// export may first have to search the journal for the user.
     /// </summary>
-    private static readonly TimeSpan SlowAnswersWithin = TimeSpan.FromMinutes(13);
+    private static readonly TimeSpan SlowRequestTimeout = TimeSpan.FromMinutes(13);
 
     private static readonly HttpClient Http = new(
         new SocketsHttpHandler
@@ -57,68 +61,75 @@ internal sealed class NodeCall(ParseResult given)
         return verb;
     }
 
-    public static string? Named(ParseResult given) =>
-        given.GetValue(Url) ?? Environment.GetEnvironmentVariable("ACTORCLUSTER_URL");
+    /// <summary>Returns the node's URL from <c>--url</c> or the environment, or null if neither is set.</summary>
+    public static string? Named(ParseResult parseResult) =>
+        parseResult.GetValue(Url) ?? Environment.GetEnvironmentVariable("ACTORCLUSTER_URL");
 
-    /// <summary>The name under which the audit log has whoever runs this.</summary>
+    /// <summary>The operator's name for the audit log.</summary>
     public static string Who => $"{Environment.UserName}@{Environment.MachineName}";
 
-    public async Task<JsonObject> ViewAsync(string view, IEnumerable<KeyValuePair<string, string?>> asked) =>
-        await SendAsync(
-                HttpMethod.Get,
-                $"{view}?{string.Join('&', asked.Select(a => $"{a.Key}={Uri.EscapeDataString(a.Value ?? "")}"))}",
-                await TokenAsync().ConfigureAwait(false)
-            )
-            .ConfigureAwait(false);
+    /// <summary>Fetches one of the node's read-only views, such as <c>nodes</c>.</summary>
+    public async Task<JsonObject> ViewAsync(string view, IEnumerable<KeyValuePair<string, string?>> arguments)
+    {
+        var query = string.Join('&', arguments.Select(a => $"{a.Key}={Uri.EscapeDataString(a.Value ?? "")}"));
+        var token = await IssueTokenAsync().ConfigureAwait(false);
+        return await SendAsync(HttpMethod.Get, $"{view}?{query}", token).ConfigureAwait(false);
+    }
 
-    /// <summary>Prints what came of it; returns the exit code.</summary>
-    /// <param name="action">Its name.</param>
-    /// <param name="asked">Its arguments.</param>
-    /// <param name="then">Run once the action is done; returns the outcome that is printed instead.</param>
+    /// <summary>Runs an action on the node, prints its outcome, and returns the exit code.</summary>
+    /// <param name="action">The action's name.</param>
+    /// <param name="arguments">The action's arguments.</param>
+    /// <param name="afterSuccess">
+    /// Runs after the action has succeeded, and returns the outcome to print instead.
+    /// </param>
     public async Task<int> ActAsync(
         string action,
-        IEnumerable<KeyValuePair<string, string?>> asked,
-        Func<Task<JsonObject>>? then = null
+        IEnumerable<KeyValuePair<string, string?>> arguments,
+        Func<Task<JsonObject>>? afterSuccess = null
     )
     {
         var body = new JsonObject();
-        foreach (var (name, value) in asked)
+        foreach (var (name, value) in arguments)
             body[name] = value;
-        var outcome = await SendAsync(HttpMethod.Post, action, await TokenAsync().ConfigureAwait(false), body)
+        var outcome = await SendAsync(HttpMethod.Post, action, await IssueTokenAsync().ConfigureAwait(false), body)
             .ConfigureAwait(false);
-        if (then is not null && $"{outcome["done"]}" == "true")
-            outcome = await then().ConfigureAwait(false);
-        Output.Of(given).Show(outcome, people => people.Line($"{outcome["reason"]}"));
+        if (afterSuccess is not null && $"{outcome["done"]}" == "true")
+            outcome = await afterSuccess().ConfigureAwait(false);
+        Output.Of(parseResult).Show(outcome, printer => printer.Line($"{outcome["reason"]}"));
         return $"{outcome["done"]}" == "true" ? 0 : 1;
     }
 
-    /// <summary>Saves an answer of any size as a new file, which gets its name once it is whole.</summary>
+    /// <summary>
+    /// Downloads a response of any size to a new file. The file gets its final name only when it is complete.
+    /// </summary>
     public async Task DownloadAsync(string path, string file)
     {
         if (Path.Exists(file))
             throw new RefusalException($"{file} exists. Name a new file.");
-        await SendAsync(HttpMethod.Get, path, await TokenAsync().ConfigureAwait(false), save: content =>
+        await SendAsync(HttpMethod.Get, path, await IssueTokenAsync().ConfigureAwait(false), save: content =>
             {
                 var tally = new FileTally();
                 tally.Begin($"writing {file}");
-                return new LongWork(given, tally, "Run it again.").RunAsync(cancel => SaveAsync(content, file, cancel));
+                return new LongWork(parseResult, tally, "Run it again.").RunAsync(cancel =>
+                    SaveAsync(content, file, cancel)
+                );
             })
             .ConfigureAwait(false);
     }
 
     private static async Task SaveAsync(HttpContent content, string file, CancellationToken cancel)
     {
-        var begun = $"{file}.unfinished";
+        var partialFile = $"{file}.unfinished";
         try
         {
-            File.Delete(begun); // Of a run that was killed.
+            File.Delete(partialFile); // A killed run may have left this file.
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
             if (!OperatingSystem.IsWindows())
                 options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            await using (var target = new FileStream(begun, options))
+            await using (var target = new FileStream(partialFile, options))
                 await CopyAsync(content, target, cancel).ConfigureAwait(false);
-            Disk.FlushFile(begun);
-            Disk.Rename(begun, file);
+            Disk.FlushFile(partialFile);
+            Disk.Rename(partialFile, file);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -126,8 +137,8 @@ internal sealed class NodeCall(ParseResult given)
         }
         finally
         {
-            if (File.Exists(begun))
-                File.Delete(begun);
+            if (File.Exists(partialFile))
+                File.Delete(partialFile);
         }
     }
 
@@ -145,50 +156,67 @@ internal sealed class NodeCall(ParseResult given)
                 return await source
                     .ReadAsync(buffer, cancel)
                     .AsTask()
-                    .WaitAsync(SlowAnswersWithin, cancel)
+                    .WaitAsync(SlowRequestTimeout, cancel)
                     .ConfigureAwait(false);
             }
             catch (Exception cause) when (cause is IOException or TimeoutException)
             {
                 throw new UnfinishedException(
-                    "the node or its proxy has broken off, so no file is written. See their logs, and run it again with the node's own "
+                    "the node or its proxy has broken off, so no file is written. "
+                        + "See their logs, and run it again with the node's own "
                         + $"--url. {cause.GetBaseException().Message}"
                 );
             }
         }
     }
 
-    private async Task<string> TokenAsync()
+    private async Task<string> IssueTokenAsync()
     {
-        var tokens = new ToolToken(
-            CommaList.Split(Secret()) is { IsEmpty: false } secrets
-                ? secrets
-                : throw new RefusalException("the secret is empty.")
-        );
-        var cluster = given.GetValue(Cluster)
+        var secrets = CommaList.Split(ReadSecret());
+        if (secrets.IsEmpty)
+            throw new RefusalException("the secret is empty.");
+        var tokens = new ToolToken(secrets);
+        var cluster = parseResult.GetValue(Cluster)
             ?? $"{(await SendAsync(HttpMethod.Get, "id", null).ConfigureAwait(false))["cluster"]}";
         return cluster.All(char.IsAsciiLetterOrDigit)
             ? tokens.Issue(Who, cluster, TimeProvider.System.GetUtcNow())
-            : throw new RefusalException("a cluster's id has letters and digits alone.");
+            : throw new RefusalException("a cluster's id contains only letters and digits.");
     }
 
-    private string Secret()
+    private string ReadSecret()
     {
-        if (
-            (given.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile")) is
-            { Length: > 0 } named
-        )
-            return ForeignFile.Read(named).Text;
+        var secretFile = parseResult.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile");
+        if (secretFile is { Length: > 0 })
+            return ForeignFile.Read(secretFile).Text;
         if (Environment.GetEnvironmentVariable("Cluster__Secret") is { Length: > 0 } secret)
             return secret;
-        var usual = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
-        return File.Exists(usual)
-            ? ForeignFile.Read(usual).Text
+        var defaultFile = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
+        return File.Exists(defaultFile)
+            ? ForeignFile.Read(defaultFile).Text
             : throw new RefusalException(
                 "the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE."
             );
     }
 
+    /// <summary>Returns the node's URL without a trailing slash, and the base URL of its admin API.</summary>
+    private (string Node, string Api) ResolveUrls()
+    {
+        var text = (Named(parseResult) ?? "localhost:8080").Trim();
+        var withScheme = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
+        if (
+            !Uri.TryCreate(withScheme, UriKind.Absolute, out var url)
+            || url is not { Scheme: "http" or "https", UserInfo: "" }
+        )
+            throw new RefusalException("--url must be a URL such as http://camserver1:8080.");
+        var node = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
+        var hasClusterPath = url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal);
+        return (node, hasClusterPath ? $"{node}/api" : $"{node}/cluster/api");
+    }
+
+    /// <summary>
+    /// Sends a request and returns the JSON response. If <paramref name="save"/> is set, it passes the ZIP response to
+    /// that callback instead, and returns an empty object.
+    /// </summary>
     private async Task<JsonObject> SendAsync(
         HttpMethod method,
         string path,
@@ -197,56 +225,53 @@ internal sealed class NodeCall(ParseResult given)
         Func<HttpContent, Task>? save = null
     )
     {
-        var typed = (Named(given) ?? "localhost:8080").Trim();
-        if (
-            !Uri.TryCreate(
-                typed.Contains("://", StringComparison.Ordinal) ? typed : $"http://{typed}",
-                UriKind.Absolute,
-                out var url
-            ) || url is not { Scheme: "http" or "https", UserInfo: "" }
-        )
-            throw new RefusalException("--url is like http://camserver1:8080.");
-        var node = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
-        using var request = new HttpRequestMessage(
-            method,
-            $"{node}{(url.AbsolutePath.TrimEnd('/').EndsWith("/cluster", StringComparison.Ordinal) ? "" : "/cluster")}/api/{path}"
-        );
+        var (node, api) = ResolveUrls();
+        using var request = new HttpRequestMessage(method, $"{api}/{path}");
         if (token is not null)
             request.Headers.Authorization = new(ToolToken.Scheme, token);
         if (body is not null)
             request.Content = new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
-        var within = path is "switch" or "erase" || save is not null ? SlowAnswersWithin : AnswersWithin;
-        using var limit = new CancellationTokenSource(within);
+        var timeout = path is "switch" or "erase" || save is not null ? SlowRequestTimeout : RequestTimeout;
+        using var timeoutSource = new CancellationTokenSource(timeout);
         try
         {
-            using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, limit.Token)
+            using var response = await Http.SendAsync(
+                    request,
+                    HttpCompletionOption.ResponseHeadersRead,
+                    timeoutSource.Token
+                )
                 .ConfigureAwait(false);
             if (
                 save is not null
-                && answer is { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/zip" }
+                && response
+                    is { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/zip" }
             )
             {
-                await save(answer.Content).ConfigureAwait(false);
+                await save(response.Content).ConfigureAwait(false);
                 return [];
             }
 
-            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, limit.Token).ConfigureAwait(false);
-            var said = Parse(await answer.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
-            if (said is not null && save is null && answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict)
-                return said;
-            if (said is null && answer.StatusCode is >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout)
-                throw new HttpRequestException($"its proxy has got no answer from a node ({(int)answer.StatusCode})");
-            throw new RefusalException(
-                $"{said?["reason"] ?? $"{node} answers {(int)answer.StatusCode}, and not as a node does. Its program must call MapClusterCentre."}"
-            );
+            await response.Content.LoadIntoBufferAsync(ResponseBytesMax, timeoutSource.Token).ConfigureAwait(false);
+            var json = Parse(await response.Content.ReadAsByteArrayAsync().ConfigureAwait(false));
+            if (json is not null && save is null && response.StatusCode is HttpStatusCode.OK or HttpStatusCode.Conflict)
+                return json;
+            if (
+                json is null
+                && response.StatusCode is >= HttpStatusCode.BadGateway and <= HttpStatusCode.GatewayTimeout
+            )
+                throw new HttpRequestException($"its proxy has got no answer from a node ({(int)response.StatusCode})");
+            var notANode =
+                $"{node} answers {(int)response.StatusCode}, and not as a node does. "
+                + "Its program must call MapClusterCentre.";
+            throw new RefusalException($"{json?["reason"] ?? notANode}");
         }
         catch (Exception cause) when (cause is HttpRequestException or OperationCanceledException)
         {
-            var why = limit.IsCancellationRequested
-                ? $"nothing has come for {within.TotalSeconds:0} s"
+            var reason = timeoutSource.IsCancellationRequested
+                ? $"no response arrived within {timeout.TotalSeconds:0} s"
                 : cause.GetBaseException().Message.TrimEnd('.');
-            var next = body is null ? "Name a running node by --url." : "It may have been done.";
-            throw new RefusalException($"{node} does not answer: {why}. {next}");
+            var advice = body is null ? "Specify a running node with --url." : "It may have been done.";
+            throw new RefusalException($"{node} does not answer: {reason}. {advice}");
         }
     }
 

@@ -6,33 +6,40 @@ using Spectre.Console;
 
 namespace ActorCluster.Cli;
 
-/// <summary>Prints what a verb has found: one line of JSON for programs, or tables of the same for people.</summary>
+/// <summary>Prints a verb's result, either as one line of JSON or as human-readable lines and tables.</summary>
 internal sealed class Output(TextWriter writer, bool isJson)
 {
     public static readonly Option<bool> Json = new("--json")
     {
-        Description = "One line of JSON, for programs.",
+        Description = "Print the result as one line of JSON.",
         Recursive = true,
     };
 
-    public static Output Of(ParseResult given) => new(given.InvocationConfiguration.Output, given.GetValue(Json));
+    public static Output Of(ParseResult parseResult) =>
+        new(parseResult.InvocationConfiguration.Output, parseResult.GetValue(Json));
 
-    /// <summary>Without what a terminal would obey: people choose the names of their rooms.</summary>
+    /// <summary>
+    /// Removes the control characters that a terminal would interpret. The text can contain user input, such as room
+    /// names.
+    /// </summary>
     public static string Plain(string text) => OneLine.Of(text, int.MaxValue);
 
     public static JsonArray List(IEnumerable<JsonNode?> values) => [.. values];
 
     public static JsonArray List(IEnumerable<string> values) => List(values.Select(v => (JsonNode?)v));
 
-    public void Show(JsonObject found, Action<Output> forPeople)
+    /// <summary>Prints the JSON object with <c>--json</c>, and otherwise calls the callback to print text.</summary>
+    public void Show(JsonObject found, Action<Output> printText)
     {
         if (isJson)
             writer.WriteLine(found.ToJsonString());
         else
-            forPeople(this);
+            printText(this);
     }
 
-    /// <summary>For people each list as a table, and each other value as a line.</summary>
+    /// <summary>
+    /// Prints a result. Without <c>--json</c>, each list becomes a table and each other value a line.
+    /// </summary>
     public void ShowTables(JsonObject found) => Show(found, _ =>
         {
             foreach (var (name, value) in found.Where(field => field.Key != "node"))
@@ -46,7 +53,7 @@ internal sealed class Output(TextWriter writer, bool isJson)
 
     public void Line(string text) => writer.WriteLine(Plain(text));
 
-    /// <summary>Why files were skipped, and how many more were.</summary>
+    /// <summary>Prints the recorded reasons why files were skipped, and the number of further skipped files.</summary>
     public void Problems(FileTally tally)
     {
         var problems = tally.Problems;
@@ -56,7 +63,10 @@ internal sealed class Output(TextWriter writer, bool isJson)
             Line($"and {tally.Skipped - problems.Count:N0} more");
     }
 
-    /// <summary>Objects with the same fields, of which those are shown that any has a value for. Nothing where there are none.</summary>
+    /// <summary>
+    /// Prints an array of objects with the same fields as a table, without the columns that are empty in every row.
+    /// Prints nothing for an empty array.
+    /// </summary>
     public void Table(string title, JsonNode? objects)
     {
         if (objects is not JsonArray { Count: > 0 } rows)
@@ -80,7 +90,7 @@ internal sealed class Output(TextWriter writer, bool isJson)
             }
         );
         if (!console.Profile.Out.IsTerminal)
-            console.Profile.Width = 1_000; // A row a line, for grep.
+            console.Profile.Width = 1_000; // Keeps each row on one line, for grep.
         Line(title);
         console.Write(table);
     }

@@ -1,7 +1,10 @@
 namespace ActorCluster.Cli;
 
-/// <summary>What was asked cannot be done; the message is one line with the mend.</summary>
+/// <summary>The tool rejects the request. The message is one line that includes the fix.</summary>
 internal sealed class RefusalException(string message, Exception? cause = null) : Exception(message, cause);
 
-/// <summary>The store is none of this engine's: the former one's tool knows it, or says that it does not.</summary>
+/// <summary>
+/// The database has none of this engine's tables. The command is passed to the classic engine's tool, which either
+/// handles that database or reports that it cannot.
+/// </summary>
 internal sealed class FormerStoreException : Exception;

@@ -7,24 +7,35 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Cli;
 
-/// <summary>Which store a verb looks at: what <c>--store</c> says, else what a node would take from the environment.</summary>
+/// <summary>
+/// The <c>--store</c> option, which selects a verb's database. Without it, the environment variables that a node would
+/// use apply.
+/// </summary>
 internal static class StoreOption
 {
     private const string Forms = "sqlite:FILE or 'postgres:Host=...;Username=...;Password=...;Database=...'";
 
     public static readonly Option<string> Store = new("--store")
     {
-        Description = $"{Forms}; else Cluster__Store__Sqlite or Cluster__Store__Postgres.",
+        Description = $"{Forms}. Default: Cluster__Store__Sqlite or Cluster__Store__Postgres.",
     };
 
-    /// <summary>A verb that reads the store as it is at one moment, while nodes run or not.</summary>
+    /// <summary>
+    /// Adds the option to a verb, and sets an action that reads a consistent snapshot of the database. It works whether
+    /// or not nodes are running.
+    /// </summary>
     public static Command Reading(Command verb, Func<StoreView, Output, Task<int>> read)
     {
         verb.Add(Store);
-        verb.SetAction((given, _) => ReadAsync(AddressOf(given), view => read(view, Output.Of(given))));
+        verb.SetAction(
+            (parseResult, _) => ReadAsync(AddressOf(parseResult), view => read(view, Output.Of(parseResult)))
+        );
         return verb;
     }
 
+    /// <summary>Runs a callback on a read-only snapshot of the database.</summary>
+    /// <exception cref="RefusalException">The database cannot be read, or is only partly restored.</exception>
+    /// <exception cref="FormerStoreException">The database does not belong to this engine.</exception>
     public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
     {
         try
@@ -33,10 +44,10 @@ internal static class StoreOption
                 .OpenAsync(SessionKind.Bulk, SqliteOpenMode.ReadOnly)
                 .ConfigureAwait(false);
             var connection = session.Connection;
-            await using var moment = connection is SqliteConnection file
+            await using var snapshot = connection is SqliteConnection file
                 ? file.BeginTransaction(deferred: true)
                 : connection.BeginTransaction(IsolationLevel.RepeatableRead);
-            var db = StoreSession.On(connection, moment);
+            var db = StoreSession.On(connection, snapshot);
             var tables = await Migrations.TablesAsync(db, store).ConfigureAwait(false);
             if (tables.Contains(StorePreparation.HalfRestored))
                 throw new RefusalException(StorePreparation.NotRestored(store));
@@ -53,35 +64,45 @@ internal static class StoreOption
         }
     }
 
-    public static string? Named(ParseResult given) =>
-        given.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres");
+    /// <summary>Returns the database from <c>--store</c> or the environment, or null if neither is set.</summary>
+    public static string? Named(ParseResult parseResult) =>
+        parseResult.GetValue(Store) ?? FromEnvironment("Sqlite") ?? FromEnvironment("Postgres");
 
-    public static StoreAddress AddressOf(ParseResult given) =>
-        Parse(Named(given) ?? throw new RefusalException($"name the store: --store {Forms}."));
+    public static StoreAddress AddressOf(ParseResult parseResult) =>
+        Parse(Named(parseResult) ?? throw new RefusalException($"specify the database: --store {Forms}."));
 
     public static StoreAddress Parse(string text)
     {
-        var options = PostgresText.IsUrl(text.Trim())
-            ? new StoreOptions { Postgres = text.Trim() }
-            : text.Split(':', 2, StringSplitOptions.TrimEntries) switch
-            {
-                [var kind, { Length: > 0 } file] when kind.Equals("sqlite", StringComparison.OrdinalIgnoreCase) =>
-                    new StoreOptions { Sqlite = file },
-                [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" =>
-                    new StoreOptions { Postgres = server },
-                _ when File.Exists(text) => new StoreOptions { Sqlite = text },
-                _ => throw new RefusalException($"specify the database as {Forms}."),
-            };
-        var store = StoreLocation.Fault(options) is { } fault
-            ? throw new RefusalException(fault)
-            : StoreLocation.Of(options);
+        var options = ParseOptions(text);
+        if (StoreLocation.Fault(options) is { } error)
+            throw new RefusalException(error);
+        var store = StoreLocation.Of(options);
         store.Postgres.AcceptsStandby = true;
         return store;
     }
 
-    private static string? FromEnvironment(string kind) =>
-        Environment.GetEnvironmentVariable($"Cluster__Store__{kind}") is { Length: > 0 } value ? $"{kind}:{value}"
-        : Environment.GetEnvironmentVariable($"Cluster__Store__{kind}File") is { Length: > 0 } file
-            ? $"{kind}:{SecretFiles.Read($"Cluster__Store__{kind}File", file)}"
-        : null;
+    private static StoreOptions ParseOptions(string text)
+    {
+        if (PostgresText.IsUrl(text.Trim()))
+            return new StoreOptions { Postgres = text.Trim() };
+        return text.Split(':', 2, StringSplitOptions.TrimEntries) switch
+        {
+            [var kind, { Length: > 0 } file] when kind.Equals("sqlite", StringComparison.OrdinalIgnoreCase) =>
+                new StoreOptions { Sqlite = file },
+            [var kind, { Length: > 0 } server] when kind.ToLowerInvariant() is "postgres" or "postgresql" =>
+                new StoreOptions { Postgres = server },
+            _ when File.Exists(text) => new StoreOptions { Sqlite = text },
+            _ => throw new RefusalException($"specify the database as {Forms}."),
+        };
+    }
+
+    private static string? FromEnvironment(string kind)
+    {
+        var variable = $"Cluster__Store__{kind}";
+        if (Environment.GetEnvironmentVariable(variable) is { Length: > 0 } value)
+            return $"{kind}:{value}";
+        if (Environment.GetEnvironmentVariable($"{variable}File") is { Length: > 0 } file)
+            return $"{kind}:{SecretFiles.Read($"{variable}File", file)}";
+        return null;
+    }
 }

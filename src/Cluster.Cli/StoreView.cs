@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
@@ -5,37 +6,40 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
 
-/// <summary>A store that is open for reading. One that only downs, or only keeps leases, has few of the tables.</summary>
+/// <summary>
+/// A database that is open for reading, with the names of its tables. A database that is used only for downing or only
+/// for leases has few of the tables.
+/// </summary>
 internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnlySet<string> Tables)
 {
-    /// <summary>An object for each row, with its columns as fields; none where the table is not there.</summary>
-    public async Task<JsonArray> RowsAsync(string columns, string table, string rest = "") =>
-        !Tables.Contains(table)
-            ? []
-            : Output.List(
-                await Db.ReadAsync(
-                        row => new JsonObject(
-                            Enumerable
-                                .Range(0, row.FieldCount)
-                                .Select(i =>
-                                    KeyValuePair.Create(
-                                        row.GetName(i),
-                                        row.GetValue(i) switch
-                                        {
-                                            long number => number,
-                                            int number => number,
-                                            double number => number,
-                                            var other => (JsonNode?)(other as string),
-                                        }
-                                    )
-                                )
-                        ),
-                        $"SELECT {columns} FROM {Address.Table(table)} {rest}"
-                    )
-                    .ConfigureAwait(false)
-            );
+    /// <summary>
+    /// Returns one JSON object per row, with the columns as fields. The result is empty if the table does not exist.
+    /// </summary>
+    public async Task<JsonArray> RowsAsync(string columns, string table, string clauses = "")
+    {
+        if (!Tables.Contains(table))
+            return [];
+        var sql = $"SELECT {columns} FROM {Address.Table(table)} {clauses}";
+        return Output.List(await Db.ReadAsync(ToJson, sql).ConfigureAwait(false));
+    }
 
-    /// <summary>What running nodes have found.</summary>
+    /// <summary>Returns the diagnostic findings that running nodes have recorded.</summary>
     public async Task<List<Finding>> FindingsAsync() =>
         Tables.Contains(FindingTable.Name) ? await FindingTable.ReadAsync(Db, Address).ConfigureAwait(false) : [];
+
+    private static JsonObject ToJson(DbDataReader row) =>
+        new(
+            Enumerable
+                .Range(0, row.FieldCount)
+                .Select(i => KeyValuePair.Create(row.GetName(i), ToJsonValue(row.GetValue(i))))
+        );
+
+    private static JsonNode? ToJsonValue(object value) =>
+        value switch
+        {
+            long number => number,
+            int number => number,
+            double number => number,
+            _ => (JsonNode?)(value as string),
+        };
 }

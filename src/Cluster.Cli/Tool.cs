@@ -9,34 +9,45 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Cli;
 
-/// <summary>Finds the verb that was named, or says in one line what is wrong.</summary>
+/// <summary>
+/// The entry point of the <c>actorcluster</c> tool. It parses the command line, runs the verb, and reports an error in
+/// one line.
+/// </summary>
 internal static class Tool
 {
-    /// <summary>Verbs share their options, and each option remembers every command that it was added to.</summary>
-    private static readonly Lazy<RootCommand> s_root = new(Root);
+    /// <summary>
+    /// The root command is built only once, because the verbs share static options, and each option keeps a reference
+    /// to every command that it was added to.
+    /// </summary>
+    private static readonly Lazy<RootCommand> s_root = new(CreateRoot);
 
-    /// <returns>0 done, 1 something was found or not done, 64 refused, 130 or 143 interrupted by a signal.</returns>
-    public static async Task<int> RunAsync(string[] words, TextWriter output, TextWriter error)
+    /// <summary>Runs a command line.</summary>
+    /// <returns>
+    /// The exit code: 0 for success, 1 if a problem was found or the work is unfinished, 64 if the request was
+    /// rejected, and 130 or 143 after SIGINT or SIGTERM.
+    /// </returns>
+    public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
     {
         try
         {
-            if (FormerTool.IsMeant(words))
-                return await FormerTool.RunAsync(words).ConfigureAwait(false);
+            if (FormerTool.IsMeant(args))
+                return await FormerTool.RunAsync(args).ConfigureAwait(false);
             var parsed = s_root.Value.Parse(
-                words is ["help", ..] ? ["--help"] : words,
+                args is ["help", ..] ? ["--help"] : args,
                 new ParserConfiguration { ResponseFileTokenReplacer = null }
             );
-            // The parser takes a flag that it does not know for an operand, and repeats what follows, which may be a secret.
+            // The parser treats an unknown flag as an operand, and its error would echo the value after it, which may
+            // be a secret.
             var operands = parsed
                 .Tokens.TakeWhile(t => t.Type != TokenType.DoubleDash)
                 .Where(t => t.Type == TokenType.Argument)
                 .Select(t => t.Value.Split('=')[0]);
-            if (operands.FirstOrDefault(word => word.StartsWith("--", StringComparison.Ordinal)) is { } flag)
+            if (operands.FirstOrDefault(arg => arg.StartsWith("--", StringComparison.Ordinal)) is { } flag)
                 throw new RefusalException($"there is no flag {flag} here. See: actorcluster --help");
-            if (parsed.UnmatchedTokens.Any(word => word.AsSpan().ContainsAny('=', '@')))
-                throw new RefusalException("there are words too many; put a connection string in quotes.");
-            if (parsed.Errors is [.., var wrong])
-                throw new RefusalException($"{wrong.Message} See: actorcluster --help");
+            if (parsed.UnmatchedTokens.Any(arg => arg.AsSpan().ContainsAny('=', '@')))
+                throw new RefusalException("there are too many arguments; put a connection string in quotes.");
+            if (parsed.Errors is [.., var parseError])
+                throw new RefusalException($"{parseError.Message} See: actorcluster --help");
             return await parsed
                 .InvokeAsync(
                     new InvocationConfiguration
@@ -51,25 +62,26 @@ internal static class Tool
         }
         catch (FormerStoreException)
         {
-            return await FormerTool.RunAsync(words).ConfigureAwait(false);
+            return await FormerTool.RunAsync(args).ConfigureAwait(false);
         }
         catch (UnfinishedException unfinished)
         {
-            return await EndAsync(error, unfinished.Message, unfinished.ExitCode).ConfigureAwait(false);
+            return await ReportErrorAsync(error, unfinished.Message, unfinished.ExitCode).ConfigureAwait(false);
         }
-        catch (Exception refusal) when (refusal is RefusalException or ClusterStartException or HostException)
+        catch (Exception rejection) when (rejection is RefusalException or ClusterStartException or HostException)
         {
-            return await EndAsync(error, refusal.Message, ExitCodes.Refused).ConfigureAwait(false);
+            return await ReportErrorAsync(error, rejection.Message, ExitCodes.Refused).ConfigureAwait(false);
         }
         catch (IOException cause)
         {
             var message =
-                $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. The work may be unfinished.";
-            return await EndAsync(error, message, 1).ConfigureAwait(false);
+                $"reading or writing failed, perhaps of the output: {cause.Message.TrimEnd('.')}. "
+                + "The work may be unfinished.";
+            return await ReportErrorAsync(error, message, 1).ConfigureAwait(false);
         }
     }
 
-    private static async Task<int> EndAsync(TextWriter error, string message, int exitCode)
+    private static async Task<int> ReportErrorAsync(TextWriter error, string message, int exitCode)
     {
         try
         {
@@ -77,20 +89,20 @@ internal static class Tool
         }
         catch (IOException)
         {
-            // The exit code is all that can still reach the caller.
+            // The error stream has failed too, so only the exit code can reach the caller.
         }
 
         return exitCode;
     }
 
-    private static RootCommand Root()
+    private static RootCommand CreateRoot()
     {
         var root = new RootCommand("Manages a cluster and its database.")
         {
             ExplainVerb.Make(),
             StatusVerb.Make(),
             CheckVerb.Make(),
-            Version(),
+            CreateVersionVerb(),
         };
         Command[] others =
         [
@@ -102,22 +114,22 @@ internal static class Tool
         ];
         foreach (var verb in NodeVerbs.Make().Concat(others))
             root.Add(verb);
-        foreach (var (name, does) in FormerTool.Verbs)
-            root.Add(new Command(name, $"Classic engine: {does}"));
+        foreach (var (name, description) in FormerTool.Verbs)
+            root.Add(new Command(name, $"Classic engine: {description}"));
         root.Add(Output.Json);
         root.Add(FormerTool.Flag);
         return root;
     }
 
-    private static Command Version()
+    private static Command CreateVersionVerb()
     {
         var verb = new Command("version", "Prints the version of this tool.");
-        verb.SetAction(given =>
+        verb.SetAction(parseResult =>
         {
             var version = typeof(Tool)
                 .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
                 .InformationalVersion;
-            Output.Of(given).Show(new JsonObject { ["version"] = version }, people => people.Line(version));
+            Output.Of(parseResult).Show(new JsonObject { ["version"] = version }, printer => printer.Line(version));
         });
         return verb;
     }

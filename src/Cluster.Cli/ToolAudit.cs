@@ -4,21 +4,25 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;
 
-/// <summary>Records the verbs that work on the database without a node.</summary>
+/// <summary>Writes the audit log entries of verbs that work directly on the database, without a node.</summary>
 internal static class ToolAudit
 {
-    /// <returns>Why it is not in the audit log; null where it is. A database that can only be read must still be saved.</returns>
-    public static async Task<string?> WriteAsync(ParseResult given, string what, string outcome = "done.")
+    /// <summary>
+    /// Writes an entry. A database failure does not throw, because a read-only database must still be backed up.
+    /// </summary>
+    /// <returns>Null on success, or the reason why the entry could not be written.</returns>
+    public static async Task<string?> WriteAsync(ParseResult parseResult, string action, string outcome = "done.")
     {
-        await using var line = new StoreLine(StoreOption.AddressOf(given));
+        await using var connection = new StoreLine(StoreOption.AddressOf(parseResult));
         try
         {
-            await line.TransactAsync(db =>
-                    new AuditTable(line.Store, db).WriteAsync(
+            await connection
+                .TransactAsync(db =>
+                    new AuditTable(connection.Store, db).WriteAsync(
                         Guid.CreateVersion7(),
                         $"tool of {NodeCall.Who}",
                         "the database",
-                        what,
+                        action,
                         outcome
                     )
                 )

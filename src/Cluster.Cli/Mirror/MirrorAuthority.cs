@@ -4,20 +4,23 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ActorCluster.Cli.Mirror;
 
-/// <summary>Issues the certificates of one mirror. Its own key is never stored, so nobody can issue another.</summary>
+/// <summary>
+/// The certificate authority of one mirror (see <see cref="MirrorPlan"/>). Its private key is never stored, so no
+/// further certificate can be issued later.
+/// </summary>
 internal sealed class MirrorAuthority : IDisposable
 {
     public const int ValidYears = 20;
 
-    private static readonly Oid s_server = new("1.3.6.1.5.5.7.3.1");
-    private static readonly Oid s_client = new("1.3.6.1.5.5.7.3.2");
+    private static readonly Oid s_serverAuth = new("1.3.6.1.5.5.7.3.1");
+    private static readonly Oid s_clientAuth = new("1.3.6.1.5.5.7.3.2");
 
     private readonly X509Certificate2 _root;
 
     public MirrorAuthority(DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = Request(
+        var request = CreateRequest(
             $"ActorCluster mirror {RandomNumberGenerator.GetHexString(8)}",
             key,
             X509KeyUsageFlags.KeyCertSign
@@ -28,16 +31,22 @@ internal sealed class MirrorAuthority : IDisposable
 
     public string Certificate => $"{_root.ExportCertificatePem()}\n";
 
-    /// <summary>For etcd, Patroni and PostgreSQL, as server and as client.</summary>
+    /// <summary>
+    /// Issues a host's server and client certificate for etcd, Patroni and PostgreSQL. The results are in PEM format.
+    /// </summary>
     public (string Certificate, string Key) ForHost(IPAddress address) =>
-        Issue(address, $"{address}", [s_server, s_client]);
+        Issue(address, $"{address}", [s_serverAuth, s_clientAuth]);
 
-    /// <summary>For browsers. It is no client certificate, so the node cannot command etcd or Patroni.</summary>
-    public (string Certificate, string Key) ForSite(IPAddress address, string site) => Issue(address, site, [s_server]);
+    /// <summary>
+    /// Issues the HTTPS certificate for browsers. It is not a client certificate, so the node cannot use it to control
+    /// etcd or Patroni.
+    /// </summary>
+    public (string Certificate, string Key) ForSite(IPAddress address, string site) =>
+        Issue(address, site, [s_serverAuth]);
 
     public void Dispose() => _root.Dispose();
 
-    private static CertificateRequest Request(string name, ECDsa key, X509KeyUsageFlags usage)
+    private static CertificateRequest CreateRequest(string name, ECDsa key, X509KeyUsageFlags usage)
     {
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509KeyUsageExtension(usage, critical: true));
@@ -48,7 +57,8 @@ internal sealed class MirrorAuthority : IDisposable
     private (string, string) Issue(IPAddress address, string name, OidCollection purposes)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = Request($"{address}", key, X509KeyUsageFlags.DigitalSignature); // libpq 14 looks for an address in the subject.
+        // The subject is the IP address, because libpq 14 looks for the address there.
+        var request = CreateRequest($"{address}", key, X509KeyUsageFlags.DigitalSignature);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(address);
         if (name != $"{address}")

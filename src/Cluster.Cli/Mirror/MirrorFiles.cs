@@ -3,15 +3,18 @@ using System.Text.RegularExpressions;
 
 namespace ActorCluster.Cli.Mirror;
 
-/// <summary>The files of each host: the templates with its values, and its certificates. The witness gets no password.</summary>
-/// <param name="plan">The hosts.</param>
-/// <param name="authority">Issues their certificates.</param>
+/// <summary>
+/// Generates the files for each host of a mirror: the embedded templates, filled with the host's values, and its
+/// certificates. The witness gets no passwords.
+/// </summary>
+/// <param name="plan">The hosts and addresses.</param>
+/// <param name="authority">Issues the hosts' certificates.</param>
 /// <param name="secret">The value of <c>Cluster:Secret</c>.</param>
 internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority authority, string secret)
 {
-    private static readonly string[] s_ofAll = ["install.sh", "etcd.env", "actorcluster-etcd.service"];
+    private static readonly string[] s_templatesForAllHosts = ["install.sh", "etcd.env", "actorcluster-etcd.service"];
 
-    private static readonly string[] s_ofServers =
+    private static readonly string[] s_templatesForServers =
     [
         "patroni.yml",
         "create.sql",
@@ -31,7 +34,8 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
     {
         ["address"] = $"{plan.Address}",
         ["site"] = plan.Site,
-        ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}", // It differs between the mirrors of one network.
+        // keepalived's virtual router id, which must differ between the mirrors in one network.
+        ["router"] = $"{Math.Max(1, (int)plan.Address.GetAddressBytes()[^1])}",
         ["servers"] = string.Join(',', plan.Servers.Select(host => host.Address)),
         ["members"] = string.Join(',', plan.Hosts.Select(host => $"{host.Name}=https://{host.Address}:2380")),
         ["witness"] = $"{plan.Witness.Address}",
@@ -42,7 +46,7 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
 
     public static string NewSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
 
-    /// <summary>Each file's text by its name.</summary>
+    /// <summary>Returns the contents of a host's files, by file name.</summary>
     public Dictionary<string, string> Of(MirrorHost host)
     {
         var values = new Dictionary<string, string>(_shared)
@@ -55,14 +59,16 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
                 plan.Hosts.Where(peer => peer != host).Select(peer => $"https://{peer.Address}:2379")
             ),
         };
-        var files = (host == plan.Witness ? s_ofAll : [.. s_ofAll, .. s_ofServers]).ToDictionary(
+        var files = (
+            host == plan.Witness ? s_templatesForAllHosts : [.. s_templatesForAllHosts, .. s_templatesForServers]
+        ).ToDictionary(
             name => name,
-            name => Placeholder().Replace(Template(name), match => values[match.Groups[1].Value])
+            name => Placeholder().Replace(ReadTemplate(name), match => values[match.Groups[1].Value])
         );
-        var own = authority.ForHost(host.Address);
+        var hostCredentials = authority.ForHost(host.Address);
         files["ca.crt"] = authority.Certificate;
-        files["host.crt"] = own.Certificate;
-        files["host.key"] = own.Key;
+        files["host.crt"] = hostCredentials.Certificate;
+        files["host.key"] = hostCredentials.Key;
         if (host == plan.Witness)
             return files;
         files["web.crt"] = _web.Certificate;
@@ -71,8 +77,8 @@ internal sealed partial class MirrorFiles(MirrorPlan plan, MirrorAuthority autho
         return files;
     }
 
-    /// <summary>With the line ends of Linux, also if the tool was built on Windows.</summary>
-    private static string Template(string name)
+    /// <summary>Reads an embedded template with Linux line endings, even if the tool was built on Windows.</summary>
+    private static string ReadTemplate(string name)
     {
         using var reader = new StreamReader(typeof(MirrorFiles).Assembly.GetManifestResourceStream($"mirror/{name}")!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");

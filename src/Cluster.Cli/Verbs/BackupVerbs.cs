@@ -8,21 +8,22 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Makes, verifies and restores backups.</summary>
+/// <summary>The verbs <c>backup</c>, <c>verify</c> and <c>restore</c>.</summary>
 internal static class BackupVerbs
 {
-    private const string Stale =
-        "The backup is of a standby that had replayed no commit lately, so its data may be much older than its time, and it displaces "
+    private const string StaleStandbyNote =
+        "The backup is of a standby that had replayed no commit lately, "
+        + "so its data may be much older than its time, and it displaces "
         + "no other backup. If nodes ran then, check the replication.";
 
-    private static readonly Argument<string> Shelf = new("FOLDER")
+    private static readonly Argument<string> BackupsFolder = new("FOLDER")
     {
-        Description = "Gets a folder for each backup, called by its time.",
+        Description = "The folder for all backups. Each backup gets a subfolder that is named after its time.",
     };
-    private static readonly Argument<string> One = new("BACKUP") { Description = "The folder of one backup." };
+    private static readonly Argument<string> OneBackup = new("BACKUP") { Description = "The folder of one backup." };
     private static readonly Option<int?> Keep = new("--keep")
     {
-        Description = "Afterwards delete all but so many backups of this store.",
+        Description = "Afterwards, delete the older backups of this database and keep this many.",
     };
     private static readonly Option<bool> WithoutFiles = new("--without-files")
     {
@@ -31,15 +32,16 @@ internal static class BackupVerbs
     private static readonly Option<bool> Adopt = new("--adopt")
     {
         Description =
-            "The backup's cluster is retired: take its file stores over as they are, and copy only the files that they lack.",
+            "Use this if the backup's cluster is retired: take over its file stores as they are, "
+            + "and copy only the files that they lack.",
     };
 
     public static IEnumerable<Command> Make() =>
         [
-            With(
+            WithAction(
                 new("backup", "Makes a point-in-time copy of the database while nodes run.")
                 {
-                    Shelf,
+                    BackupsFolder,
                     StoreOption.Store,
                     Keep,
                     FileOption.Settings,
@@ -47,17 +49,17 @@ internal static class BackupVerbs
                 },
                 BackUpAsync
             ),
-            With(
-                new("verify", "Reads a whole backup; exits with 1 if it is damaged or lacks files.") { One },
+            WithAction(
+                new("verify", "Reads a whole backup; exits with 1 if it is damaged or lacks files.") { OneBackup },
                 VerifyAsync
             ),
-            With(
+            WithAction(
                 new(
                     "restore",
                     "Restores a backup to a new database. A SQLite backup can also be restored to PostgreSQL."
                 )
                 {
-                    One,
+                    OneBackup,
                     StoreOption.Store,
                     FileOption.Settings,
                     Adopt,
@@ -66,165 +68,169 @@ internal static class BackupVerbs
             ),
         ];
 
-    private static async Task<int> BackUpAsync(ParseResult given)
+    private static async Task<int> BackUpAsync(ParseResult parseResult)
     {
-        if (given.GetValue(Keep) is < 1)
-            throw new RefusalException($"--keep is {given.GetValue(Keep)}; give 1 or more.");
-        var shelf = new BackupShelf(given.GetRequiredValue(Shelf));
-        var store = StoreOption.AddressOf(given);
+        if (parseResult.GetValue(Keep) is < 1)
+            throw new RefusalException($"--keep is {parseResult.GetValue(Keep)}; give 1 or more.");
+        var backups = new BackupShelf(parseResult.GetRequiredValue(BackupsFolder));
+        var store = StoreOption.AddressOf(parseResult);
         using var connections = store.Postgres;
-        using var files = given.GetValue(WithoutFiles) ? null : FileOption.Open(given, store);
+        using var files = parseResult.GetValue(WithoutFiles) ? null : FileOption.Open(parseResult, store);
         var tally = new FileTally();
-        var folder = new BackupFolder(store, given.GetRequiredValue(Shelf));
-        Backup? made = null;
-        string? vanished = null;
+        var folder = new BackupFolder(store, parseResult.GetRequiredValue(BackupsFolder));
+        Backup? backup = null;
+        string? vanishedNote = null;
         List<SparedBackup> spared = [];
-        List<string> retired = [];
+        List<string> retirementNotes = [];
         const string NextStep =
-            "The backups that are to be kept are whole. Run it again; that also deletes what is left of the others.";
-        await new LongWork(given, tally, NextStep) { HasBegun = () => tally.HasBegun }
+            "The backups to keep are intact. Run it again; that also deletes what is left of the others.";
+        await new LongWork(parseResult, tally, NextStep) { HasBegun = () => tally.HasBegun }
             .RunAsync(async cancel =>
             {
-                var wasEmpty = shelf.IsEmpty;
-                made = await new NewBackup(store, shelf) { Files = files, Tally = tally }
+                var wasEmpty = backups.IsEmpty;
+                backup = await new NewBackup(store, backups) { Files = files, Tally = tally }
                     .MakeAsync(DateTimeOffset.UtcNow, cancel)
                     .ConfigureAwait(false);
-                if (wasEmpty && shelf.All.Count() == 1 && made.Manifest.Rows.ContainsKey(BackupFolder.Table))
+                if (wasEmpty && backups.All.Count() == 1 && backup.Manifest.Rows.ContainsKey(BackupFolder.Table))
                 {
                     await using var db = await store.OpenAsync(SessionKind.Bulk).ConfigureAwait(false);
-                    vanished = await folder.VanishedAsync(db, isOfNode: false).ConfigureAwait(false);
+                    vanishedNote = await folder.VanishedAsync(db, isOfNode: false).ConfigureAwait(false);
                 }
 
-                if (made.Manifest.Files is not null)
-                    retired = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
-                tally.Begin($"deleting the backups before {made.Folder}, which is made");
-                if (given.GetValue(Keep) is { } count && !made.Manifest.IsStale && retired.Count == 0)
-                    spared = await BackupPruning.KeepAsync(shelf, count, made, store).ConfigureAwait(false);
+                if (backup.Manifest.Files is not null)
+                    retirementNotes = await new FileInventory(files!).RetirementsAsync().ConfigureAwait(false);
+                tally.Begin($"deleting the backups before {backup.Folder}, which is made");
+                if (parseResult.GetValue(Keep) is { } count && !backup.Manifest.IsStale && retirementNotes.Count == 0)
+                    spared = await BackupPruning.KeepAsync(backups, count, backup, store).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
 
-        // For the control centre. The audit below reports a database that takes no writes.
-        await folder.NoteAsync(made!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var notAudited = await ToolAudit.WriteAsync(given, $"backup to {made!.Folder}").ConfigureAwait(false);
-        var code = Told(
-            given,
-            "made",
-            made,
-            new Outcome(tally)
-            {
-                NotAudited = notAudited,
-                Notes =
-                [
-                    .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
-                    .. retired,
-                    .. tally.Notes,
-                    .. shelf.Warnings,
-                    .. shelf.DatedAfter(made.Manifest.MadeAt),
-                    .. ((string?[])[vanished]).OfType<string>(),
-                    .. (
-                        (string?[])[given.GetValue(Keep) is null ? null : shelf.OfOtherOrigins(made), made.OtherSchemas]
-                    ).OfType<string>(),
-                ],
-                IfIncomplete = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
-            }
-        );
-        return retired.Count > 0 ? 1 : code;
+        // Record the backup for the control centre. A failure is ignored here, because the audit entry below reports a
+        // read-only database.
+        await folder.NoteAsync(backup!).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var auditError = await ToolAudit.WriteAsync(parseResult, $"backup to {backup!.Folder}").ConfigureAwait(false);
+        List<string?> notes =
+        [
+            .. spared.Select(old => $"kept: {old.Folder}, because {old.Why}"),
+            .. retirementNotes,
+            .. tally.Notes,
+            .. backups.Warnings,
+            .. backups.DatedAfter(backup.Manifest.MadeAt),
+            vanishedNote,
+            parseResult.GetValue(Keep) is null ? null : backups.OfOtherOrigins(backup),
+            backup.OtherSchemas,
+        ];
+        var outcome = new Outcome(tally)
+        {
+            AuditError = auditError,
+            Notes = [.. notes.OfType<string>()],
+            IncompleteAdvice = $"The backup lacks these files. {FileInventory.PutBackAdvice}",
+        };
+        var exitCode = Report(parseResult, "made", backup, outcome);
+        return retirementNotes.Count > 0 ? 1 : exitCode;
     }
 
-    private static async Task<int> VerifyAsync(ParseResult given)
+    private static async Task<int> VerifyAsync(ParseResult parseResult)
     {
         try
         {
-            var backup = Backup.At(given.GetRequiredValue(One));
+            var backup = Backup.At(parseResult.GetRequiredValue(OneBackup));
             await backup.VerifyAsync(default).ConfigureAwait(false);
-            return Told(
-                given,
+            return Report(
+                parseResult,
                 "sound",
                 backup,
                 new Outcome(new FileTally())
                 {
                     LacksFiles = backup.Manifest.MissingFiles > 0,
-                    IfIncomplete = "It can be restored, but lacks those files. An older backup may have them.",
+                    IncompleteAdvice = "It can be restored, but lacks those files. An older backup may have them.",
                 }
             );
         }
-        catch (BackupException fault)
+        catch (BackupException failure)
         {
             Output
-                .Of(given)
-                .Show(new JsonObject { ["sound"] = false, ["reason"] = fault.Message }, people =>
-                    people.Line(fault.Message)
+                .Of(parseResult)
+                .Show(new JsonObject { ["sound"] = false, ["reason"] = failure.Message }, printer =>
+                    printer.Line(failure.Message)
                 );
             return 1;
         }
     }
 
-    private static async Task<int> RestoreAsync(ParseResult given)
+    private static async Task<int> RestoreAsync(ParseResult parseResult)
     {
-        var backup = Backup.At(given.GetRequiredValue(One));
-        var store = StoreOption.AddressOf(given);
+        var backup = Backup.At(parseResult.GetRequiredValue(OneBackup));
+        var store = StoreOption.AddressOf(parseResult);
         using var connections = store.Postgres;
-        using var files = FileOption.Open(given, store);
+        using var files = FileOption.Open(parseResult, store);
         var restore = new Restore(backup, store, ClusterSchema.All)
         {
-            Files = new FileRestore(backup, files, given.GetValue(Adopt)),
+            Files = new FileRestore(backup, files, parseResult.GetValue(Adopt)),
         };
         IReadOnlyList<string> leftOut = [];
-        await new LongWork(given, restore.Tally, "Start no node yet. Run restore again: it goes on where it stopped.")
+        await new LongWork(
+            parseResult,
+            restore.Tally,
+            "Start no node yet. Run restore again: it goes on where it stopped."
+        )
         {
             HasBegun = () => restore.HasBegun,
         }
             .RunAsync(async cancel => leftOut = await restore.RunAsync(cancel).ConfigureAwait(false))
             .ConfigureAwait(false);
 
-        await TellOfFilesAsync(given, restore).ConfigureAwait(false);
+        await ReportRestoredFilesAsync(parseResult, restore).ConfigureAwait(false);
         if (files.Stores.Preferred is GuardedFileStore other && restore.Files!.HasFilesInDatabase)
         {
-            await given
+            await parseResult
                 .InvocationConfiguration.Error.WriteLineAsync(
-                    $"the files that were in the database stay there. Once nodes run, move them by: actorcluster files move --to {other.Name}"
+                    "the files that were in the database stay there. "
+                        + $"Once nodes run, move them by: actorcluster files move --to {other.Name}"
                 )
                 .ConfigureAwait(false);
         }
 
-        var notAudited = await ToolAudit
-            .WriteAsync(given, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}")
+        var auditError = await ToolAudit
+            .WriteAsync(parseResult, $"restore of {backup.Manifest.MadeAt:u} from {backup.Folder}")
             .ConfigureAwait(false);
-        var code = Told(
-            given,
+        var exitCode = Report(
+            parseResult,
             "restored",
             backup,
             new Outcome(restore.Tally)
             {
                 LeftOut = leftOut,
                 LacksFiles = backup.Manifest.BrokenFiles > 0,
-                NotAudited = notAudited,
-                IfIncomplete = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
+                AuditError = auditError,
+                IncompleteAdvice = $"Nodes can start, but lack these files. {FileInventory.PutBackAdvice}",
             }
         );
-        return restore.Files!.HasInheritanceFailed ? 1 : code;
+        return restore.Files!.HasInheritanceFailed ? 1 : exitCode;
     }
 
-    private static async Task TellOfFilesAsync(ParseResult given, Restore restore)
+    /// <summary>Prints what the restore did with the uploaded files, and what the operator still has to do.</summary>
+    private static async Task ReportRestoredFilesAsync(ParseResult parseResult, Restore restore)
     {
-        var error = given.InvocationConfiguration.Error;
-        if (given.GetValue(Adopt))
+        var error = parseResult.InvocationConfiguration.Error;
+        if (parseResult.GetValue(Adopt))
         {
+            var advice =
+                restore.Tally.Skipped == 0
+                    ? "With the restored database, check --contents finds damaged ones. "
+                        + "To delete what was uploaded after the backup, run: actorcluster files prune"
+                    : "If files were moved after the backup, run put-back with their new store too, "
+                        + "or restore a later backup";
             await error
                 .WriteLineAsync(
                     $"the backup's objects are adopted, and {restore.Tally.Files:N0} missing files were put back. "
-                        + (
-                            restore.Tally.Skipped == 0
-                                ? "With the restored database, check --contents finds damaged ones. To delete what was uploaded after the backup, "
-                                    + "run: actorcluster files prune"
-                                : "If files were moved after the backup, run put-back with their new store too, or restore a later backup"
-                        )
+                        + advice
                 )
                 .ConfigureAwait(false);
         }
 
-        foreach (var why in restore.Files!.NotInherited)
-            await error.WriteLineAsync(Output.Plain(why)).ConfigureAwait(false);
+        foreach (var reason in restore.Files!.NotInherited)
+            await error.WriteLineAsync(Output.Plain(reason)).ConfigureAwait(false);
         if (restore.Files.Target is { } target)
         {
             await error.WriteLineAsync($"the backup's files went to: {target.Name}").ConfigureAwait(false);
@@ -239,38 +245,45 @@ internal static class BackupVerbs
 
         foreach (var store in restore.Files.Unlisted)
         {
-            await error
-                .WriteLineAsync(
-                    Output.Plain(
-                        $"the application's store '{store}' keeps its old objects, and nothing finds those from after the backup. "
-                            + "Start the nodes with an empty one, and delete the old one once no file is missing. Then run: actorcluster files adopt. "
-                            + $"If the nodes no longer have such a store, then also run: actorcluster files forget {store}"
-                    )
-                )
-                .ConfigureAwait(false);
+            var advice =
+                $"the application's store '{store}' keeps its old objects, "
+                + "and nothing finds those from after the backup. "
+                + "Start the nodes with an empty one, and delete the old one once no file is missing. "
+                + "Then run: actorcluster files adopt. "
+                + $"If the nodes no longer have such a store, then also run: actorcluster files forget {store}";
+            await error.WriteLineAsync(Output.Plain(advice)).ConfigureAwait(false);
         }
 
-        if (restore.Files.UnneededStoreFault is { } fault)
+        if (restore.Files.UnneededStoreFault is { } failure)
             await error
-                .WriteLineAsync($"the backup needs nothing of this store, but nodes will: {Output.Plain(fault)}")
+                .WriteLineAsync(
+                    $"the restore does not need this file store, but the nodes will: {Output.Plain(failure)}"
+                )
                 .ConfigureAwait(false);
         if (restore.Files.Borrowed is > 0 and var count)
             await error
-                .WriteLineAsync($"{count:N0} files are not in the backup, and are read from their former stores")
+                .WriteLineAsync($"{count:N0} files are not in the backup, and are read from their previous stores")
                 .ConfigureAwait(false);
     }
 
-    /// <returns>1 if files are missing, or events that an earlier backup or the primary has.</returns>
-    private static int Told(ParseResult given, string what, Backup backup, Outcome outcome)
+    /// <summary>
+    /// Prints the result of a verb. <paramref name="status"/> is its key in the JSON and its label in the text.
+    /// </summary>
+    /// <returns>
+    /// The exit code: 1 if the backup lacks files, or lacks events that an earlier backup or the primary has, and
+    /// otherwise 0.
+    /// </returns>
+    private static int Report(ParseResult parseResult, string status, Backup backup, Outcome outcome)
     {
         var leftOut = outcome.LeftOut;
-        var notAudited = outcome.NotAudited;
-        var (events, at) = (backup.Manifest.Rows.GetValueOrDefault(JournalSchema.Journal), backup.Manifest.MadeAt);
+        var auditError = outcome.AuditError;
+        var events = backup.Manifest.Rows.GetValueOrDefault(JournalSchema.Journal);
+        var madeAt = backup.Manifest.MadeAt;
         var json = new JsonObject
         {
-            [what] = true,
+            [status] = true,
             ["backup"] = backup.Folder,
-            ["madeAt"] = at,
+            ["madeAt"] = madeAt,
             ["journalRows"] = events,
             ["leftOut"] = Output.List(leftOut),
         };
@@ -280,8 +293,8 @@ internal static class BackupVerbs
             json["brokenFiles"] = backup.Manifest.BrokenFiles;
         if (backup.Manifest.MissingFiles > 0)
             json["missingFiles"] = backup.Manifest.MissingFiles;
-        if (notAudited is not null)
-            json["notAudited"] = notAudited;
+        if (auditError is not null)
+            json["notAudited"] = auditError;
         if (outcome.Tally.Skipped > 0)
             json["problems"] = Output.List(outcome.Tally.Problems);
         var older =
@@ -292,45 +305,47 @@ internal static class BackupVerbs
         if (backup.Manifest.LostEvents > 0)
             notes.Add(backup.LostEventsNote(older));
         if (backup.Manifest.IsStale)
-            notes.Add(Stale);
+            notes.Add(StaleStandbyNote);
         if (backup.Manifest.LostEvents > 0)
             json["lostEvents"] = backup.Manifest.LostEvents;
         if (notes.Count > 0)
             json["notes"] = Output.List(notes);
         Output
-            .Of(given)
-            .Show(json, people =>
+            .Of(parseResult)
+            .Show(json, printer =>
             {
-                people.Line($"{what}: {backup.Folder}, with {events:N0} events up to {at:u}");
+                printer.Line($"{status}: {backup.Folder}, with {events:N0} events up to {madeAt:u}");
                 if (backup.Manifest.Files is { } copies)
-                    people.Line(
-                        $"files outside the database: {copies.Count:N0}, and {copies.Lost:N0} that were lost or unreadable"
+                    printer.Line(
+                        $"files outside the database: {copies.Count:N0}, "
+                            + $"and {copies.Lost:N0} that were lost or unreadable"
                     );
                 else if (backup.Manifest.LeavesFilesOut)
-                    people.Line("files outside the database: left out");
+                    printer.Line("files outside the database: left out");
                 if (backup.Manifest.BrokenFiles is > 0 and var broken)
-                    people.Line($"files in the database that were lost or damaged: {broken:N0}");
-                if (notAudited is not null)
-                    people.Line($"not in the audit log: {notAudited}");
+                    printer.Line($"files in the database that were lost or damaged: {broken:N0}");
+                if (auditError is not null)
+                    printer.Line($"not in the audit log: {auditError}");
                 if (leftOut.Count > 0)
-                    people.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
+                    printer.Line($"left out, since they are not this engine's: {string.Join(", ", leftOut)}");
                 foreach (var note in notes)
-                    people.Line(note);
-                people.Problems(outcome.Tally);
+                    printer.Line(note);
+                printer.Problems(outcome.Tally);
                 if (!outcome.IsComplete)
-                    people.Line(outcome.IfIncomplete);
+                    printer.Line(outcome.IncompleteAdvice);
             });
         return outcome.IsComplete && older is null && !backup.Manifest.IsStale ? 0 : 1;
     }
 
-    private static Command With(Command verb, Func<ParseResult, Task<int>> run)
+    /// <summary>Sets a verb's action, and turns its storage failures into a one-line rejection.</summary>
+    private static Command WithAction(Command verb, Func<ParseResult, Task<int>> run)
     {
         verb.SetAction(
-            async (given, _) =>
+            async (parseResult, _) =>
             {
                 try
                 {
-                    return await run(given).ConfigureAwait(false);
+                    return await run(parseResult).ConfigureAwait(false);
                 }
                 catch (Exception cause) when (LongWork.IsFailure(cause))
                 {
@@ -341,16 +356,19 @@ internal static class BackupVerbs
         return verb;
     }
 
-    /// <summary>What a verb has to say beside the backup's manifest.</summary>
+    /// <summary>The information that a verb reports in addition to the backup's manifest.</summary>
     private sealed record Outcome(FileTally Tally)
     {
+        /// <summary>The tables that were not restored, because they do not belong to this engine.</summary>
         public IReadOnlyList<string> LeftOut { get; init; } = [];
 
         public IReadOnlyList<string> Notes { get; init; } = [];
 
-        public string? NotAudited { get; init; }
+        /// <summary>The reason why the audit log entry could not be written, or null.</summary>
+        public string? AuditError { get; init; }
 
-        public string IfIncomplete { get; init; } = "";
+        /// <summary>The advice to print unless <see cref="IsComplete"/> is true.</summary>
+        public string IncompleteAdvice { get; init; } = "";
 
         public bool LacksFiles { get; init; }
 

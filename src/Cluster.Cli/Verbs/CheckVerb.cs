@@ -8,12 +8,14 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Examines the whole store, and adds what running nodes have found.</summary>
+/// <summary>
+/// The verb <c>check</c>. It checks the whole database and the uploaded files, and adds the findings of running nodes.
+/// </summary>
 internal static class CheckVerb
 {
     private static readonly Option<bool> s_contents = new("--contents")
     {
-        Description = "Reads all of each uploaded file, and compares it with its hash.",
+        Description = "Reads each uploaded file completely, and compares it with its hash.",
     };
 
     public static Command Make()
@@ -25,23 +27,23 @@ internal static class CheckVerb
             s_contents,
         };
         verb.SetAction(
-            async (given, _) =>
+            async (parseResult, _) =>
             {
-                var store = StoreOption.AddressOf(given);
+                var store = StoreOption.AddressOf(parseResult);
                 try
                 {
-                    if (given.GetValue(s_contents))
+                    if (parseResult.GetValue(s_contents))
                         await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
-                    var (found, events, hasFiles) = await StoreOption
-                        .ReadAsync(store, ExamineAsync)
+                    var (findings, events, hasFiles) = await StoreOption
+                        .ReadAsync(store, CheckDatabaseAsync)
                         .ConfigureAwait(false);
                     if (hasFiles)
-                        found.AddRange(await ExamineFilesAsync(store, given).ConfigureAwait(false));
-                    return Report(store, found, events, Output.Of(given));
+                        findings.AddRange(await CheckFilesAsync(store, parseResult).ConfigureAwait(false));
+                    return Report(store, findings, events, Output.Of(parseResult));
                 }
-                catch (RefusalException unread) when (StoreErrors.DamageIn(unread) is { } damage)
+                catch (RefusalException readError) when (StoreErrors.DamageIn(readError) is { } damage)
                 {
-                    return Report(store, [Finding.OfDamage(StoreErrors.Describe(damage))], 0, Output.Of(given));
+                    return Report(store, [Finding.OfDamage(StoreErrors.Describe(damage))], 0, Output.Of(parseResult));
                 }
             }
         );
@@ -53,51 +55,56 @@ internal static class CheckVerb
             findings.DistinctBy(f => f.Text).Select(f => new JsonObject { ["kind"] = f.Kind, ["text"] = f.Text })
         );
 
-    private static async Task<(List<Finding> Found, long Events, bool HasFiles)> ExamineAsync(StoreView store)
+    private static async Task<(List<Finding> Found, long Events, bool HasFiles)> CheckDatabaseAsync(StoreView store)
     {
-        var (exam, events) = (StoreChecks.Of(store.Db, store.Address), 0L);
-        if (await exam.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage)
+        var checks = StoreChecks.Of(store.Db, store.Address);
+        var events = 0L;
+        if (await checks.DamageAsync().ConfigureAwait(false) is { Count: > 0 } damage)
             return (damage, 0, false);
-        List<Finding> found =
+        List<Finding> findings =
         [
-            .. await exam.KeysAsync().ConfigureAwait(false),
-            .. await exam.ServerAsync().ConfigureAwait(false),
+            .. await checks.KeysAsync().ConfigureAwait(false),
+            .. await checks.ServerAsync().ConfigureAwait(false),
             .. await store.FindingsAsync().ConfigureAwait(false),
         ];
         if (store.Tables.Contains(JournalSchema.Journal) || store.Tables.Contains(JournalSchema.Snapshots))
         {
-            found.AddRange([
-                .. await exam.DoublesAsync().ConfigureAwait(false),
-                .. await exam.GapsAsync().ConfigureAwait(false),
+            findings.AddRange([
+                .. await checks.DoublesAsync().ConfigureAwait(false),
+                .. await checks.GapsAsync().ConfigureAwait(false),
             ]);
-            found.AddRange(await exam.SequenceAsync().ConfigureAwait(false));
+            findings.AddRange(await checks.SequenceAsync().ConfigureAwait(false));
             events = await store
                 .Db.CountAsync($"SELECT count(*) FROM {store.Address.Table(JournalSchema.Journal)}")
                 .ConfigureAwait(false);
         }
 
-        return (found, events, store.Tables.Contains(FileTables.ObjectsName));
+        return (findings, events, store.Tables.Contains(FileTables.ObjectsName));
     }
 
-    /// <summary>Outside the transaction: this may take hours, in which the database could reuse no space.</summary>
-    private static async Task<List<Finding>> ExamineFilesAsync(StoreAddress store, ParseResult given)
+    /// <summary>
+    /// Checks the uploaded files. This runs outside the read transaction, because it may take hours, during which the
+    /// database could not reuse space.
+    /// </summary>
+    private static async Task<List<Finding>> CheckFilesAsync(StoreAddress store, ParseResult parseResult)
     {
-        using var files = FileOption.Open(given, store);
-        var tally = LongWork.TallyThatNamesAll(given);
-        List<Finding> found = [];
-        await new LongWork(given, tally, "It has changed nothing.") { HasBegun = () => false }
+        using var files = FileOption.Open(parseResult, store);
+        var tally = LongWork.TallyThatNamesAll(parseResult);
+        List<Finding> findings = [];
+        await new LongWork(parseResult, tally, "It has changed nothing.") { HasBegun = () => false }
             .RunAsync(async cancel =>
-                found = await new FileInventory(files)
-                    .CheckAsync(given.GetValue(s_contents), tally, cancel)
+                findings = await new FileInventory(files)
+                    .CheckAsync(parseResult.GetValue(s_contents), tally, cancel)
                     .ConfigureAwait(false)
             )
             .ConfigureAwait(false);
-        return found;
+        return findings;
     }
 
-    private static int Report(StoreAddress store, List<Finding> found, long events, Output output)
+    private static int Report(StoreAddress store, List<Finding> findings, long events, Output output)
     {
-        var (faults, warnings) = (found.FindAll(f => f.IsFault), found.FindAll(f => !f.IsFault));
+        var faults = findings.FindAll(f => f.IsFault);
+        var warnings = findings.FindAll(f => !f.IsFault);
         var report = new JsonObject
         {
             ["store"] = StoreLocation.Describe(store),
@@ -106,11 +113,11 @@ internal static class CheckVerb
             ["violations"] = Listed(faults),
             ["warnings"] = Listed(warnings),
         };
-        output.Show(report, people =>
+        output.Show(report, printer =>
         {
-            people.Table("faults", Listed(faults));
-            people.Table("warnings", Listed(warnings));
-            people.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {events:N0} events read");
+            printer.Table("faults", Listed(faults));
+            printer.Table("warnings", Listed(warnings));
+            printer.Line($"{(faults.Count == 0 ? "clean" : "faulty")}: {events:N0} events read");
         });
         return faults.Count == 0 ? 0 : 1;
     }

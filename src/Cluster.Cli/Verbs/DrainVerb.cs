@@ -5,11 +5,13 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Orders a node to drain, and on demand waits until it is empty.</summary>
+/// <summary>
+/// The verb <c>drain</c>. It asks a node to move its work to other nodes, and optionally waits until the node is empty.
+/// </summary>
 internal static class DrainVerb
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ExtraWaitTime = TimeSpan.FromMinutes(10);
 
     public static Command Make()
     {
@@ -22,40 +24,52 @@ internal static class DrainVerb
         {
             Description = "Returns when the node is empty; exits with 1 if it is not, 10 minutes after --within.",
         };
-        var verb = new Command("drain", "Empties a node.") { node, within, wait };
+        var verb = new Command("drain", "Moves a node's work to the other nodes.") { node, within, wait };
         verb.SetAction(
-            (given, _) =>
+            (parseResult, _) =>
             {
-                var call = new NodeCall(given);
-                var name = given.GetRequiredValue(node);
-                var typed = given.GetValue(within)?.Trim();
-                // As seconds, which nodes of every release read.
-                var time = TypedValues.Duration(typed ?? "")
-                    ?? (
-                        TypedValues.Read(typeof(int), typed ?? "") is int seconds ? TimeSpan.FromSeconds(seconds) : null
-                    );
-                return call.ActAsync(
+                var client = new NodeCall(parseResult);
+                var name = parseResult.GetRequiredValue(node);
+                var withinText = parseResult.GetValue(within)?.Trim();
+                // The duration is sent in seconds, which nodes of every release can parse.
+                var time = ParseDuration(withinText ?? "");
+                return client.ActAsync(
                     "drain",
-                    [new("node", name), new("within", time is { } read ? $"{(long)read.TotalSeconds}" : typed)],
-                    given.GetValue(wait) ? () => UntilEmptyAsync(call, name, (time ?? TimeSpan.Zero) + Patience) : null
+                    [
+                        new("node", name),
+                        new("within", time is { } parsed ? $"{(long)parsed.TotalSeconds}" : withinText),
+                    ],
+                    parseResult.GetValue(wait)
+                        ? () => WaitUntilEmptyAsync(client, name, (time ?? TimeSpan.Zero) + ExtraWaitTime)
+                        : null
                 );
             }
         );
         return verb;
     }
 
-    private static async Task<JsonObject> UntilEmptyAsync(NodeCall call, string name, TimeSpan limit)
+    /// <summary>
+    /// Parses a duration such as <c>10m</c>, or a plain number of seconds. Returns null if the text is neither.
+    /// </summary>
+    private static TimeSpan? ParseDuration(string text)
     {
-        for (var since = Stopwatch.GetTimestamp(); ; await Task.Delay(LookEvery).ConfigureAwait(false))
+        if (TypedValues.Duration(text) is { } duration)
+            return duration;
+        return TypedValues.Read(typeof(int), text) is int seconds ? TimeSpan.FromSeconds(seconds) : null;
+    }
+
+    private static async Task<JsonObject> WaitUntilEmptyAsync(NodeCall client, string name, TimeSpan limit)
+    {
+        for (var startedAt = Stopwatch.GetTimestamp(); ; await Task.Delay(PollInterval).ConfigureAwait(false))
         {
-            var load = await call.ViewAsync("load", [new("node", name)]).ConfigureAwait(false);
-            var left = $"{load["shards"]} shards, {load["conferences"]} conferences and {load["jobs"]} jobs";
+            var load = await client.ViewAsync("load", [new("node", name)]).ConfigureAwait(false);
+            var remaining = $"{load["shards"]} shards, {load["conferences"]} conferences and {load["jobs"]} jobs";
             if ((bool?)load["empty"] == true)
                 return Outcome(true, $"{name} is empty.");
             if ((bool?)load["drains"] != true)
-                return Outcome(false, $"{name} is not being drained any more, and has {left}.");
-            if (Stopwatch.GetElapsedTime(since) > limit)
-                return Outcome(false, $"{name} still has {left}; the drain goes on.");
+                return Outcome(false, $"{name} is not being drained any more, and has {remaining}.");
+            if (Stopwatch.GetElapsedTime(startedAt) > limit)
+                return Outcome(false, $"{name} still has {remaining}; the drain goes on.");
         }
     }
 

@@ -9,14 +9,18 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Shows what <see cref="CutWalk"/> finds.</summary>
+/// <summary>
+/// The verb <c>explain</c>. It shows the outcome of every possible network partition under a split-brain resolver, as
+/// computed by <see cref="CutWalk"/>.
+/// </summary>
 internal static class ExplainVerb
 {
+    /// <summary>The maximum number of nodes if the reachability of the database or a witness is varied too.</summary>
     private const int VariedNodesMax = 6;
 
     private static readonly Option<int> Nodes = new("--nodes")
     {
-        Description = $"2 to {CutWalk.NodesMax}; n1 is the oldest.",
+        Description = $"The number of nodes, 2 to {CutWalk.NodesMax}; n1 is the oldest.",
         DefaultValueFactory = _ => 3,
     };
     private static readonly Option<string> Resolver = new("--resolver", "--strategy")
@@ -67,128 +71,144 @@ internal static class ExplainVerb
         return verb;
     }
 
-    private static void Run(ParseResult given)
+    private static void Run(ParseResult parseResult)
     {
-        var (nodes, most) = (
-            given.GetValue(Nodes),
-            given.GetValue(Stores) || given.GetValue(Witness) is not null ? VariedNodesMax : CutWalk.NodesMax
-        );
-        if (nodes < 2 || nodes > most)
-            throw new RefusalException($"--nodes is {nodes}; give 2 to {most}.");
-        if (given.GetValue(Html) is not null && given.GetValue(Output.Json))
+        var nodes = parseResult.GetValue(Nodes);
+        var variesReachability = parseResult.GetValue(Stores) || parseResult.GetValue(Witness) is not null;
+        var nodesMax = variesReachability ? VariedNodesMax : CutWalk.NodesMax;
+        if (nodes < 2 || nodes > nodesMax)
+            throw new RefusalException($"--nodes is {nodes}; give 2 to {nodesMax}.");
+        if (parseResult.GetValue(Html) is not null && parseResult.GetValue(Output.Json))
             throw new RefusalException("give --json or --html, not both.");
-        var options = OptionsOf(given, nodes);
+        var options = BuildOptions(parseResult, nodes);
         var resolver = DowningRules.Named(options)!;
-        var cuts = CutWalk
-            .All(resolver, nodes, given.GetValue(Stores), resolver is KeepReferee ? options.WitnessList.Length : 0)
+        var partitions = CutWalk
+            .All(
+                resolver,
+                nodes,
+                parseResult.GetValue(Stores),
+                resolver is KeepReferee ? options.WitnessList.Length : 0
+            )
             .ToList();
         var scores = Score.OfAll(nodes);
-        var (title, advice) = ($"{resolver.Name} on {nodes} nodes", $"recommended: {scores[0].Resolver}");
-        if (given.GetValue(Html) is { } file)
+        var title = $"{resolver.Name} on {nodes} nodes";
+        var advice = $"recommended: {scores[0].Resolver}";
+        if (parseResult.GetValue(Html) is { } file)
         {
             WritePage(
                 file,
                 title,
                 advice,
-                Output.List(cuts.Select(ForPeople)),
+                Output.List(partitions.Select(ToTableRow)),
                 Output.List(scores.Select(s => s.ToJson()))
             );
             return;
         }
-        var found = new JsonObject
+        var result = new JsonObject
         {
-            ["cuts"] = Output.List(cuts.Select(ForPrograms)),
+            ["cuts"] = Output.List(partitions.Select(ToJson)),
             ["resolvers"] = Output.List(scores.Select(s => s.ToJson())),
             ["recommendation"] = scores[0].Resolver,
         };
         Output
-            .Of(given)
-            .Show(found, people =>
+            .Of(parseResult)
+            .Show(result, printer =>
             {
-                people.Table(title, Output.List(cuts.Select(ForPeople)));
-                people.Table(
+                printer.Table(title, Output.List(partitions.Select(ToTableRow)));
+                printer.Table(
                     "each resolver with its defaults, over the partitions in which all nodes reach the database",
-                    found["resolvers"]
+                    result["resolvers"]
                 );
-                people.Line(advice);
+                printer.Line(advice);
             });
     }
 
-    private static DowningOptions OptionsOf(ParseResult given, int nodes)
+    private static DowningOptions BuildOptions(ParseResult parseResult, int nodes)
     {
         var witnesses = CommaList
-            .Split(given.GetValue(Witness) ?? "")
+            .Split(parseResult.GetValue(Witness) ?? "")
             .Where(w => w != "none")
             .Select(w => w is "url" or "tcp" or "file" ? $"http://{w}/" : w)
             .ToList();
         var options = new DowningOptions
         {
-            Strategy = given.GetValue(Resolver)!,
-            Minority = given.GetValue(Minority)!,
-            QuorumSize = given.GetValue(Quorum) ?? nodes / 2 + 1,
-            Referee = given.GetValue(Referee) ?? (witnesses.Count > 0 ? "" : "n1"),
+            Strategy = parseResult.GetValue(Resolver)!,
+            Minority = parseResult.GetValue(Minority)!,
+            QuorumSize = parseResult.GetValue(Quorum) ?? nodes / 2 + 1,
+            Referee = parseResult.GetValue(Referee) ?? (witnesses.Count > 0 ? "" : "n1"),
             Witnesses = string.Join(',', witnesses),
-            Strict = given.GetValue(Strict),
+            Strict = parseResult.GetValue(Strict),
         };
-        return
-            DowningOptionsValidator.Faults(options, [.. Enumerable.Range(1, nodes).Select(i => $"n{i}")])
-                is [var fault, ..]
-            ? throw new RefusalException(fault)
-            : options;
+        var errors = DowningOptionsValidator.Faults(options, [.. Enumerable.Range(1, nodes).Select(i => $"n{i}")]);
+        if (errors is [var error, ..])
+            throw new RefusalException(error);
+        return options;
     }
 
-    private static string FlagOf(CutOutcome cut) =>
-        cut.Store.IsEmpty ? "all wait for the store"
-        : cut.StopsEverybody ? "stops everybody"
-        : cut.KeepsFewer ? "a larger group stops"
-        : cut.IsRace ? "or another group: the first at the store"
-        : "";
+    /// <summary>
+    /// Returns the note on a noteworthy outcome, or an empty string. These texts are part of the JSON output, in which
+    /// "store" means the database.
+    /// </summary>
+    private static string DescribeOutcome(CutOutcome partition)
+    {
+        if (partition.Store.IsEmpty)
+            return "all wait for the store";
+        if (partition.StopsEverybody)
+            return "stops everybody";
+        if (partition.KeepsFewer)
+            return "a larger group stops";
+        return partition.IsRace ? "or another group: the first at the store" : "";
+    }
 
-    private static JsonObject ForPrograms(CutOutcome cut) =>
+    /// <summary>
+    /// Returns one partition for the JSON output. <c>store</c> and <c>witness</c> list the groups that reach them, and
+    /// <c>lives</c> lists the surviving nodes.
+    /// </summary>
+    private static JsonObject ToJson(CutOutcome partition) =>
         new()
         {
-            ["groups"] = Output.List(cut.Groups),
-            ["store"] = Output.List(cut.Store),
-            ["witness"] = Output.List(cut.Witness),
-            ["lives"] = Output.List(cut.Lives),
-            ["stops"] = Output.List(cut.Stops),
-            ["seconds"] = cut.Seconds,
-            ["flag"] = FlagOf(cut),
+            ["groups"] = Output.List(partition.Groups),
+            ["store"] = Output.List(partition.Store),
+            ["witness"] = Output.List(partition.Witness),
+            ["lives"] = Output.List(partition.Lives),
+            ["stops"] = Output.List(partition.Stops),
+            ["seconds"] = partition.Seconds,
+            ["flag"] = DescribeOutcome(partition),
         };
 
-    private static JsonObject ForPeople(CutOutcome cut)
+    private static JsonObject ToTableRow(CutOutcome partition)
     {
         return new()
         {
-            ["cut"] = string.Join(" | ", cut.Groups),
-            ["store"] = Some(cut.Store),
-            ["witness"] = Some(cut.Witness),
-            ["lives"] = cut.Lives.IsEmpty ? "nobody" : string.Join(' ', cut.Lives),
-            ["stops"] = cut.Stops.IsEmpty ? "nobody" : string.Join(' ', cut.Stops),
-            ["after"] = cut.Stops.IsEmpty ? "" : $"{cut.Seconds:0.0} s",
-            ["note"] = FlagOf(cut),
+            ["cut"] = string.Join(" | ", partition.Groups),
+            ["store"] = DescribeGroups(partition.Store),
+            ["witness"] = DescribeGroups(partition.Witness),
+            ["lives"] = partition.Lives.IsEmpty ? "nobody" : string.Join(' ', partition.Lives),
+            ["stops"] = partition.Stops.IsEmpty ? "nobody" : string.Join(' ', partition.Stops),
+            ["after"] = partition.Stops.IsEmpty ? "" : $"{partition.Seconds:0.0} s",
+            ["note"] = DescribeOutcome(partition),
         };
 
-        string Some(ImmutableArray<string> groups) =>
-            groups.Length == cut.Groups.Length ? "all" : string.Join(", ", groups);
+        string DescribeGroups(ImmutableArray<string> groups) =>
+            groups.Length == partition.Groups.Length ? "all" : string.Join(", ", groups);
     }
 
     private static void WritePage(string file, string title, string advice, params JsonArray[] tables)
     {
+        const string Style =
+            "body{font-family:system-ui}table{border-collapse:collapse;margin:2em 0}"
+            + "td,th{border-bottom:1px solid gray;padding:.3em 1em;text-align:left}";
+        const string Meta = """<meta charset="utf-8"><meta name="color-scheme" content="light dark">""";
         try
         {
             File.WriteAllText(
                 file,
-                $$"""
+                $"""
                 <!DOCTYPE html>
-                <html lang="en"><meta charset="utf-8"><meta name="color-scheme" content="light dark"><title>{{title}}</title>
-                <style>body{font-family:system-ui}table{border-collapse:collapse;margin:2em 0}td,th{border-bottom:1px solid gray;padding:.3em 1em;text-align:left}</style>
-                <h1>{{title}}</h1><p>{{advice}}</p>
-                {{string.Concat(
-                    tables.Select(rows =>
-                        $"<table>{Row("th", rows[0]!, f => f.Key)}{string.Concat(rows.Select(row => Row("td", row!, f => $"{f.Value}")))}</table>"
-                    )
-                )}}
+                <html lang="en">{Meta}<title>{title}</title>
+                <style>{Style}</style>
+                <h1>{title}</h1><p>{advice}</p>
+                {string.Concat(tables.Select(Table))}
                 </html>
                 """
             );
@@ -196,6 +216,13 @@ internal static class ExplainVerb
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new RefusalException($"--html is '{file}', which cannot be written: {cause.Message}");
+        }
+
+        static string Table(JsonArray rows)
+        {
+            var header = Row("th", rows[0]!, field => field.Key);
+            var body = string.Concat(rows.Select(row => Row("td", row!, field => $"{field.Value}")));
+            return $"<table>{header}{body}</table>";
         }
 
         static string Row(string cell, JsonNode row, Func<KeyValuePair<string, JsonNode?>, string> text) =>

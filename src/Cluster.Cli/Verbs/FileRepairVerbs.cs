@@ -6,7 +6,10 @@ using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>The verbs of <c>files</c> for files without a content, and for objects without a file.</summary>
+/// <summary>
+/// The verbs <c>files put-back</c>, <c>give-up</c> and <c>prune</c>. They handle files whose content is lost or
+/// damaged, and stored objects that belong to no file.
+/// </summary>
 internal static class FileRepairVerbs
 {
     private static readonly Option<bool> s_despiteEarlier = new("--despite-earlier-use")
@@ -20,30 +23,32 @@ internal static class FileRepairVerbs
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description =
-            $"Also replaces this file from before 0.4.0, which differs from its backup; or {FilePutBack.All}. May be repeated.",
+            "Also replaces this file from before 0.4.0, which differs from its backup; "
+            + $"or {FilePutBack.All}. May be repeated.",
         HelpName = "ID",
     };
     private static readonly Option<string[]> s_take = new("--take")
     {
         Description =
-            "Takes this unknown object for this lost file from before 0.4.0, if it has its length. May be repeated.",
+            "Uses the unknown object KEY as the content of the lost file ID from before 0.4.0, "
+            + "if their lengths match. May be repeated.",
         HelpName = "ID=KEY",
     };
     private static readonly Argument<string?> s_backups = new("FOLDER")
     {
-        Description = "One backup, or the folder that has all. Without it, only the stores are searched.",
+        Description = "One backup, or the folder with all backups. Without it, only the file stores are searched.",
         Arity = ArgumentArity.ZeroOrOne,
     };
     private static readonly Argument<string[]> s_ids = new("ID")
     {
-        Description = $"Files that check names, or {FilePutBack.All} for those of forgotten stores.",
+        Description = $"The ids of files that check reports, or {FilePutBack.All} for the files of forgotten stores.",
         Arity = ArgumentArity.OneOrMore,
     };
 
     public static IEnumerable<Command> Make() =>
         [
             With(
-                new("put-back", "Gets lost and damaged files from backups, while nodes run.")
+                new("put-back", "Restores lost and damaged files from backups, while nodes run.")
                 {
                     s_backups,
                     s_replaceChanged,
@@ -51,18 +56,23 @@ internal static class FileRepairVerbs
                     SameStore,
                 },
                 PutBackAsync,
-                given => $"put-back {given.GetValue(s_backups)}".TrimEnd()
+                parseResult => $"put-back {parseResult.GetValue(s_backups)}".TrimEnd()
             ),
             With(
-                new("give-up", "Accepts that files stay lost or damaged, so that they are no fault any more.")
+                new(
+                    "give-up",
+                    "Accepts that files stay lost or damaged, so that they are no longer reported as faults."
+                )
                 {
                     s_ids,
                     Yes,
                     SameStore,
                 },
                 GiveUpAsync,
-                given =>
-                    given.GetValue(Yes) ? $"give-up {string.Join(' ', given.GetRequiredValue(s_ids).Take(10))}" : null
+                parseResult =>
+                    parseResult.GetValue(Yes)
+                        ? $"give-up {string.Join(' ', parseResult.GetRequiredValue(s_ids).Take(10))}"
+                        : null
             ),
             With(
                 new("prune", "Deletes the objects that the database does not know.")
@@ -73,39 +83,44 @@ internal static class FileRepairVerbs
                     SameStore,
                 },
                 PruneAsync,
-                given => given.GetValue(Yes) ? "prune" : null
+                parseResult => parseResult.GetValue(Yes) ? "prune" : null
             ),
         ];
 
-    private static async Task<int> PutBackAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> PutBackAsync(
+        ParseResult parseResult,
+        FileContents contents,
+        CancellationToken cancel
+    )
     {
-        var backups = given.GetValue(s_backups) is { } folder
-            ? await BackupsInAsync(given, folder).ConfigureAwait(false)
+        var backups = parseResult.GetValue(s_backups) is { } folder
+            ? await FindBackupsAsync(parseResult, folder).ConfigureAwait(false)
             : [];
-        await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = LongWork.TallyThatNamesAll(given);
-        var replaceable = (given.GetValue(s_replaceChanged) ?? [])
+        await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
+        var tally = LongWork.TallyThatNamesAll(parseResult);
+        var replaceable = (parseResult.GetValue(s_replaceChanged) ?? [])
             .Select(id => id.Trim())
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var putBack = new FilePutBack(contents, backups, tally)
         {
             Replaceable = replaceable,
-            Recognised = Recognised(given),
+            Recognised = ParseTakeOption(parseResult),
         };
-        await new LongWork(given, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
+        await new LongWork(parseResult, tally, Resume).RunAsync(putBack.RunAsync).ConfigureAwait(false);
         var json = new JsonObject
         {
             ["putBack"] = tally.Files,
             ["bytes"] = tally.Bytes,
             ["lost"] = tally.Skipped,
         };
-        return ToldOfRepair(given, tally, json, "put back", "files are not put back.");
+        return ReportRepair(parseResult, tally, json, "put back", "files are not put back.");
     }
 
-    private static Dictionary<string, string> Recognised(ParseResult given)
+    /// <summary>Parses the <c>--take</c> values into object keys by file id.</summary>
+    private static Dictionary<string, string> ParseTakeOption(ParseResult parseResult)
     {
         Dictionary<string, string> keys = [];
-        foreach (var pair in given.GetValue(s_take) ?? [])
+        foreach (var pair in parseResult.GetValue(s_take) ?? [])
         {
             if (
                 pair.ToLowerInvariant().Split('=', StringSplitOptions.TrimEntries) is not [var id, var key]
@@ -117,89 +132,96 @@ internal static class FileRepairVerbs
         return keys;
     }
 
-    private static int ToldOfRepair(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
+    private static int ReportRepair(
+        ParseResult parseResult,
+        FileTally tally,
+        JsonObject json,
+        string doneLabel,
+        string skippedText
+    )
     {
-        var exitCode = Told(given, tally, json, done, ofSkipped);
-        if (tally.Files > 0 && !given.GetValue(Output.Json))
-            Output.Of(given).Line(WarningsLag);
+        var exitCode = Told(parseResult, tally, json, doneLabel, skippedText);
+        if (tally.Files > 0 && !parseResult.GetValue(Output.Json))
+            Output.Of(parseResult).Line(WarningsLag);
         return exitCode;
     }
 
-    private static async Task<List<Backup>> BackupsInAsync(ParseResult given, string folder)
+    private static async Task<List<Backup>> FindBackupsAsync(ParseResult parseResult, string folder)
     {
         if (File.Exists(Path.Combine(folder, Manifest.Name)) || Manifest.IsDenied(folder))
             return [Backup.At(folder)];
         var search = new BackupSearch(folder);
         foreach (var skipped in search.Skipped)
-            await NoteAsync(given, skipped).ConfigureAwait(false);
+            await NoteAsync(parseResult, skipped).ConfigureAwait(false);
         return search.Found is [_, ..] backups
             ? backups
             : throw new RefusalException(
-                $"{folder} has no backup. Name one backup or the folder that has all, or name none to search only the stores."
+                $"{folder} has no backup. Name one backup or the folder that has all, "
+                    + "or name none to search only the stores."
             );
     }
 
-    private static async Task<int> GiveUpAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> GiveUpAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        var ids = given.GetRequiredValue(s_ids).Select(id => id.Trim().ToLowerInvariant()).Distinct().ToList();
+        var ids = parseResult.GetRequiredValue(s_ids).Select(id => id.Trim().ToLowerInvariant()).Distinct().ToList();
         if (ids.Count > 1 && ids.Contains(FilePutBack.All))
             throw new RefusalException($"give ids or {FilePutBack.All}, not both.");
-        await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
+        await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = new FileTally();
         var giveUp = new FileGiveUp(contents, tally);
         tally.Begin("looking for lost files");
-        await new LongWork(given, tally, Resume) { HasBegun = () => tally.Files > 0 }
+        await new LongWork(parseResult, tally, Resume) { HasBegun = () => tally.Files > 0 }
             .RunAsync(async stop =>
             {
-                if (
-                    await giveUp.ChooseAsync(ids.Contains(FilePutBack.All) ? null : ids, stop).ConfigureAwait(false) is
-                    { } why
-                )
-                    throw new RefusalException(why);
-                if (given.GetValue(Yes))
+                var chosenIds = ids.Contains(FilePutBack.All) ? null : ids;
+                if (await giveUp.ChooseAsync(chosenIds, stop).ConfigureAwait(false) is { } reason)
+                    throw new RefusalException(reason);
+                if (parseResult.GetValue(Yes))
                     await giveUp.RunAsync(stop).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
         if (giveUp.Count > tally.Files)
         {
             throw new RefusalException(
-                $"{giveUp.Count:N0} files would no longer be reported as lost. No sound copy is deleted, and put-back can still bring "
-                    + "them back. Confirm with --yes."
+                $"{giveUp.Count:N0} files would no longer be reported as lost. "
+                    + "No sound copy is deleted, and put-back can still bring them back. Confirm with --yes."
             );
         }
 
         if (tally.Files > 0)
             tally.Note("Make a new backup: earlier ones, and a node's warning about them, still count the loss.");
-        return ToldOfRepair(given, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
+        return ReportRepair(parseResult, tally, new JsonObject { ["givenUp"] = tally.Files }, "given up", "");
     }
 
-    private static async Task<int> PruneAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> PruneAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         if (contents.Stores.Others.Count == 0)
             throw new RefusalException("name the store, as in --files Folder=/mnt/chat.");
-        var (tally, isConfirmed) = (new FileTally(), given.GetValue(Yes));
+        var tally = new FileTally();
+        var isConfirmed = parseResult.GetValue(Yes);
         var prune = new FilePrune(contents, tally)
         {
-            DespiteEarlierUse = given.GetValue(s_despiteEarlier),
-            DespiteLostFiles = given.GetValue(s_despiteLost),
+            DespiteEarlierUse = parseResult.GetValue(s_despiteEarlier),
+            DespiteLostFiles = parseResult.GetValue(s_despiteLost),
         };
         tally.Begin("looking for objects that the database does not know");
-        await new LongWork(given, tally, Resume) { HasBegun = () => isConfirmed }
+        await new LongWork(parseResult, tally, Resume) { HasBegun = () => isConfirmed }
             .RunAsync(async stop =>
             {
-                if (await prune.ObstacleAsync(stop).ConfigureAwait(false) is { } why)
-                    throw new RefusalException(why);
+                if (await prune.ObstacleAsync(stop).ConfigureAwait(false) is { } reason)
+                    throw new RefusalException(reason);
                 await prune.RunAsync(isConfirmed, stop).ConfigureAwait(false);
             })
             .ConfigureAwait(false);
         if (!isConfirmed && tally.Files > 0)
         {
             throw new RefusalException(
-                $"{tally.Files:N0} objects would be deleted for good. No other cluster may use these stores. Confirm with --yes."
+                $"{tally.Files:N0} objects would be deleted permanently. "
+                    + "No other cluster may use these stores. Confirm with --yes."
             );
         }
 
         var json = new JsonObject { ["pruned"] = tally.Files, ["left"] = tally.Skipped };
-        return ToldOfRepair(given, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
+        return ReportRepair(parseResult, tally, json, isConfirmed ? "pruned" : "to prune", "objects are left.");
     }
 }

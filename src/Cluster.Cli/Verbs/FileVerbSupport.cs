@@ -7,7 +7,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>What the verbs of <c>files</c> share: their stores, their output and their entry in the audit log.</summary>
+/// <summary>
+/// The code that the <c>files</c> verbs share: opening the file stores, printing the result and writing the audit log
+/// entry.
+/// </summary>
 internal static class FileVerbSupport
 {
     public const string Resume = "Run it again: it goes on where it stopped.";
@@ -15,48 +18,54 @@ internal static class FileVerbSupport
     public const string WarningsLag =
         "The nodes' warnings about this may take a minute to end, or longer for large files.";
 
-    public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms it." };
+    public static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the change." };
 
-    /// <summary>A verb that has it refuses what may be an old copy of a store. The others only warn: scripts for 0.3.0 lack it.</summary>
+    /// <summary>
+    /// Confirms a file store that looks like an old copy of the nodes' store. A verb with this option rejects such a
+    /// store unless the option is set. The other verbs only warn, because scripts written for 0.3.0 do not pass it.
+    /// </summary>
     public static readonly Option<bool> SameStore = new("--same-store")
     {
-        Description = "Confirms that the tool has the nodes' stores, and no copy of them.",
+        Description = "Confirms that the tool uses the nodes' own file stores, and not a copy of them.",
     };
 
-    /// <param name="verb">Gets the option of the database.</param>
-    /// <param name="run">Returns the exit code.</param>
-    /// <param name="audited">Its words for the audit log; null if it has only read.</param>
+    /// <summary>
+    /// Sets a verb's action, which opens and checks the database and the file stores, runs the verb, and audits it.
+    /// </summary>
+    /// <param name="verb">The verb, to which the <c>--store</c> option is added.</param>
+    /// <param name="run">Runs the verb and returns the exit code.</param>
+    /// <param name="describeForAudit">Returns the text for the audit log, or null if this run changes nothing.</param>
     public static Command With(
         Command verb,
         Func<ParseResult, FileContents, CancellationToken, Task<int>> run,
-        Func<ParseResult, string?>? audited = null
+        Func<ParseResult, string?>? describeForAudit = null
     )
     {
         verb.Add(StoreOption.Store);
         verb.SetAction(
-            async (given, cancel) =>
+            async (parseResult, cancel) =>
             {
-                var store = StoreOption.AddressOf(given);
+                var store = StoreOption.AddressOf(parseResult);
                 using var connections = store.Postgres;
                 await FileOption.ExpectTablesAsync(store).ConfigureAwait(false);
-                using var contents = FileOption.Open(given, store);
-                var what = audited?.Invoke(given);
+                using var contents = FileOption.Open(parseResult, store);
+                var auditText = describeForAudit?.Invoke(parseResult);
                 try
                 {
                     if (await contents.Owners.IsSecretUnknownAsync().ConfigureAwait(false))
                         throw new RefusalException(
                             "no node of this database has used the secret in Cluster__Secret. Correct or unset it."
                         );
-                    if (!given.GetValue(SameStore))
-                        await CheckPlacesAsync(verb, given, contents).ConfigureAwait(false);
-                    var code = await run(given, contents, cancel).ConfigureAwait(false);
-                    await AuditAsync(given, what, code == 0 ? "done." : "done, but for some files.")
+                    if (!parseResult.GetValue(SameStore))
+                        await CheckForStaleCopiesAsync(verb, parseResult, contents).ConfigureAwait(false);
+                    var exitCode = await run(parseResult, contents, cancel).ConfigureAwait(false);
+                    await AuditAsync(parseResult, auditText, exitCode == 0 ? "done." : "done, but for some files.")
                         .ConfigureAwait(false);
-                    return code;
+                    return exitCode;
                 }
                 catch (UnfinishedException)
                 {
-                    await AuditAsync(given, what, "not finished.").ConfigureAwait(false);
+                    await AuditAsync(parseResult, auditText, "not finished.").ConfigureAwait(false);
                     throw;
                 }
                 catch (Exception cause) when (cause is BackupException || StoreUnavailableException.IsCause(cause))
@@ -68,11 +77,19 @@ internal static class FileVerbSupport
         return verb;
     }
 
-    public static Task NoteAsync(ParseResult given, string text) =>
-        given.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(text));
+    /// <summary>Prints a note to standard error.</summary>
+    public static Task NoteAsync(ParseResult parseResult, string text) =>
+        parseResult.InvocationConfiguration.Error.WriteLineAsync(Output.Plain(text));
 
-    /// <returns>1 if files were skipped.</returns>
-    public static int Told(ParseResult given, FileTally tally, JsonObject json, string done, string ofSkipped)
+    /// <summary>Prints the result of a file operation.</summary>
+    /// <returns>The exit code: 1 if files were skipped or their store was unreachable, and otherwise 0.</returns>
+    public static int Told(
+        ParseResult parseResult,
+        FileTally tally,
+        JsonObject json,
+        string doneLabel,
+        string skippedText
+    )
     {
         if (tally.Skipped > 0)
             json["problems"] = Output.List(tally.Problems);
@@ -81,40 +98,40 @@ internal static class FileVerbSupport
         if (tally.Notes is [_, ..] notes)
             json["notes"] = Output.List(notes);
         Output
-            .Of(given)
-            .Show(json, people =>
+            .Of(parseResult)
+            .Show(json, printer =>
             {
-                people.Line(
-                    $"{done}: {tally.Files:N0} files{(json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "")}"
-                );
+                var size = json.ContainsKey("bytes") ? $", {ByteSize.Describe(tally.Bytes)}" : "";
+                printer.Line($"{doneLabel}: {tally.Files:N0} files{size}");
                 foreach (var note in tally.Notes)
-                    people.Line(note);
+                    printer.Line(note);
                 if (tally.Unreached > 0)
-                    people.Line($"{tally.Unreached:N0} files were left out, since their store cannot be used.");
-                people.Problems(tally);
+                    printer.Line($"{tally.Unreached:N0} files were left out, since their store cannot be used.");
+                printer.Problems(tally);
                 if (tally.Skipped > 0)
-                    people.Line($"{tally.Skipped:N0} {ofSkipped}");
+                    printer.Line($"{tally.Skipped:N0} {skippedText}");
             });
         return tally.Skipped + tally.Unreached == 0 ? 0 : 1;
     }
 
-    private static async Task CheckPlacesAsync(Command verb, ParseResult given, FileContents contents)
+    private static async Task CheckForStaleCopiesAsync(Command verb, ParseResult parseResult, FileContents contents)
     {
-        var doubts = (await contents.Places.DoubtsAsync().ConfigureAwait(false)).ConvertAll(doubt => doubt.Text);
-        if (doubts.Count > 0 && verb.Options.Contains(SameStore))
+        var warnings = (await contents.Places.DoubtsAsync().ConfigureAwait(false)).ConvertAll(warning => warning.Text);
+        if (warnings.Count > 0 && verb.Options.Contains(SameStore))
             throw new RefusalException(
-                $"{string.Join(' ', doubts)} If the tool has the nodes' files, add {SameStore.Name}."
+                $"{string.Join(' ', warnings)} If the tool uses the nodes' own files, add {SameStore.Name}."
             );
-        foreach (var doubt in doubts)
-            await NoteAsync(given, doubt).ConfigureAwait(false);
+        foreach (var warning in warnings)
+            await NoteAsync(parseResult, warning).ConfigureAwait(false);
     }
 
-    private static async Task AuditAsync(ParseResult given, string? what, string outcome)
+    private static async Task AuditAsync(ParseResult parseResult, string? auditText, string outcome)
     {
         if (
-            what is not null
-            && await ToolAudit.WriteAsync(given, $"files {what}", outcome).ConfigureAwait(false) is { } why
+            auditText is not null
+            && await ToolAudit.WriteAsync(parseResult, $"files {auditText}", outcome).ConfigureAwait(false)
+                is { } reason
         )
-            await NoteAsync(given, $"not in the audit log: {why}").ConfigureAwait(false);
+            await NoteAsync(parseResult, $"not in the audit log: {reason}").ConfigureAwait(false);
     }
 }

@@ -9,7 +9,10 @@ using static ActorCluster.Cli.Verbs.FileVerbSupport;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Shows where uploaded files are, and moves them between stores.</summary>
+/// <summary>
+/// The verb <c>files</c>, which shows where uploaded files are stored, and its subcommands <c>move</c>, <c>adopt</c>
+/// and <c>forget</c>.
+/// </summary>
 internal static class FilesVerb
 {
     private static readonly Option<string> s_to = new("--to")
@@ -29,21 +32,24 @@ internal static class FilesVerb
             With(
                 new("move", "Moves all files to one store while nodes run. Run it again to resume.") { s_to },
                 MoveAsync,
-                given => $"move --to {given.GetValue(s_to)}"
+                parseResult => $"move --to {parseResult.GetValue(s_to)}"
             )
         );
         verb.Add(
             With(
-                new("adopt", "Lets this cluster delete the files of the one that it was moved or copied from.") { Yes },
+                new("adopt", "Lets this cluster delete the files of the cluster that it was moved or copied from.")
+                {
+                    Yes,
+                },
                 AdoptAsync,
                 _ => "adopt"
             )
         );
         verb.Add(
             With(
-                new("forget", "Gives up a store that is gone for good, with all its files.") { s_store, Yes },
+                new("forget", "Gives up a file store that is permanently gone, with all its files.") { s_store, Yes },
                 ForgetAsync,
-                given => $"forget {given.GetValue(s_store)}"
+                parseResult => $"forget {parseResult.GetValue(s_store)}"
             )
         );
         foreach (var repair in FileRepairVerbs.Make())
@@ -51,7 +57,7 @@ internal static class FilesVerb
         return verb;
     }
 
-    private static async Task<int> ShowAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> ShowAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
         var inventory = new FileInventory(contents);
         var lost = await inventory
@@ -74,65 +80,65 @@ internal static class FilesVerb
                 ["givenUp"] = givenUp.TryGetValue(use.Store, out var count) ? count : null,
             })
         );
-        Output.Of(given).ShowTables(new JsonObject { ["stores"] = stores });
+        Output.Of(parseResult).ShowTables(new JsonObject { ["stores"] = stores });
         return 0;
     }
 
-    private static async Task<int> AdoptAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> AdoptAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        if (!given.GetValue(Yes))
+        if (!parseResult.GetValue(Yes))
             throw new RefusalException(
                 "this cluster would delete files that the other one may still need. Confirm with --yes."
             );
         await contents.Owners.AdoptAllAsync().ConfigureAwait(false);
-        var (faults, hasFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
-        await NoteAsync(given, $"adopted: this cluster deletes the objects of its files from now on. {WarningsLag}")
+        var (errors, hasFailed) = await contents.Stores.InheritAsync().ConfigureAwait(false);
+        await NoteAsync(
+                parseResult,
+                $"adopted: this cluster deletes the objects of its files from now on. {WarningsLag}"
+            )
             .ConfigureAwait(false);
-        foreach (var fault in faults)
-            await NoteAsync(given, fault).ConfigureAwait(false);
-        return Math.Max(await ShowAsync(given, contents, cancel).ConfigureAwait(false), hasFailed ? 1 : 0);
+        foreach (var error in errors)
+            await NoteAsync(parseResult, error).ConfigureAwait(false);
+        return Math.Max(await ShowAsync(parseResult, contents, cancel).ConfigureAwait(false), hasFailed ? 1 : 0);
     }
 
-    private static async Task<int> ForgetAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> ForgetAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        var name = given.GetRequiredValue(s_store).Trim();
-        var marked = (await contents.Stores.MarkedAsync().ConfigureAwait(false)).Select(store => new StoreUse(
-            store,
-            0,
-            0,
-            0,
-            0
-        ));
+        var name = parseResult.GetRequiredValue(s_store).Trim();
+        // A store that has a marker but no files can be forgotten too.
+        var markedNames = await contents.Stores.MarkedAsync().ConfigureAwait(false);
+        var marked = markedNames.Select(store => new StoreUse(store, 0, 0, 0, 0));
         var use = (await new FileInventory(contents).UseAsync().ConfigureAwait(false))
             .Concat(marked)
             .FirstOrDefault(used =>
                 used.Store != DatabaseFileStore.Called && used.Store.Equals(name, StringComparison.OrdinalIgnoreCase)
             )
             ?? throw new RefusalException($"no store outside the database is called '{name}'. See: actorcluster files");
-        var fault = await FaultOfAsync(contents, use.Store).ConfigureAwait(false);
-        if (!given.GetValue(Yes))
+        var error = await ProbeAsync(contents, use.Store).ConfigureAwait(false);
+        if (!parseResult.GetValue(Yes))
         {
             throw new RefusalException(
                 $"{use.Files:N0} files would be lost, and nothing in {use.Store} is deleted. "
-                    + $"{fault ?? "That store answers, so it is not gone: move its files instead."} Confirm with --yes."
+                    + $"{error ?? "That store answers, so it is not gone: move its files instead."} Confirm with --yes."
             );
         }
 
         await contents.Sweeper.ForgetStoreAsync(use.Store).ConfigureAwait(false);
-        if (fault is null)
+        if (error is null)
         {
             await NoteAsync(
-                    given,
-                    "The store still answers. If this was a mistake, get its files again by: actorcluster files put-back"
+                    parseResult,
+                    "The store still answers. "
+                        + "If this was a mistake, restore its files with: actorcluster files put-back"
                 )
                 .ConfigureAwait(false);
         }
 
-        return await ShowAsync(given, contents, cancel).ConfigureAwait(false);
+        return await ShowAsync(parseResult, contents, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Null if the store works.</summary>
-    private static async Task<string?> FaultOfAsync(FileContents contents, string store)
+    /// <summary>Probes a file store, and returns its error, or null if it works.</summary>
+    private static async Task<string?> ProbeAsync(FileContents contents, string store)
     {
         try
         {
@@ -145,31 +151,32 @@ internal static class FilesVerb
         }
     }
 
-    private static async Task<int> MoveAsync(ParseResult given, FileContents contents, CancellationToken cancel)
+    private static async Task<int> MoveAsync(ParseResult parseResult, FileContents contents, CancellationToken cancel)
     {
-        var target = contents.Stores.Named(given.GetRequiredValue(s_to).Trim());
-        if (target is GuardedFileStore other)
+        var target = contents.Stores.Named(parseResult.GetRequiredValue(s_to).Trim());
+        if (target is GuardedFileStore externalStore)
         {
-            if (await NodeWithoutAsync(contents, FileStores.Capability).ConfigureAwait(false) is { } node)
+            if (await FindNodeWithoutAsync(contents, FileStores.Capability).ConfigureAwait(false) is { } node)
                 throw new RefusalException(
                     $"{node} runs a version that reads files only from the database. Update it first."
                 );
-            await other.ExpectChangeableAsync().ConfigureAwait(false);
+            await externalStore.ExpectChangeableAsync().ConfigureAwait(false);
         }
 
-        if (await NodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } older)
+        if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
         {
             await NoteAsync(
-                    given,
-                    $"{older} runs 0.3.0, which deletes a moved file's former copy after 10 minutes without comparing the new one. "
+                    parseResult,
+                    $"{olderNode} runs 0.3.0, which deletes a moved file's old copy after 10 minutes "
+                        + "without comparing the new one. "
                         + "Update it first, or make a backup before the move and run check --contents after it."
                 )
                 .ConfigureAwait(false);
         }
 
-        await using var alone = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
-        var tally = LongWork.TallyThatNamesAll(given);
-        await new LongWork(given, tally, Resume)
+        await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
+        var tally = LongWork.TallyThatNamesAll(parseResult);
+        await new LongWork(parseResult, tally, Resume)
             .RunAsync(new FileMove(contents, target, tally).RunAsync)
             .ConfigureAwait(false);
         var elsewhere = await new FileInventory(contents).NotInAsync(target).ConfigureAwait(false);
@@ -179,35 +186,37 @@ internal static class FilesVerb
             ["bytes"] = tally.Bytes,
             ["unread"] = tally.Skipped,
         };
-        var later =
+        var addedElsewhere =
             await elsewhere
                 .LongCountAsync(file => file is not { IsGivenUp: true, Store: DatabaseFileStore.Called }, cancel)
                 .ConfigureAwait(false)
             - tally.Skipped
             - tally.Unreached;
-        if (later > 0)
+        if (addedElsewhere > 0)
         {
-            json["later"] = later;
+            json["later"] = addedElsewhere;
             tally.Note(
-                $"{later:N0} files have come to another store meanwhile. Set Store={target.Name} on all nodes, and run it again."
+                $"{addedElsewhere:N0} files were added to another store in the meantime. "
+                    + $"Set Store={target.Name} on all nodes, and run it again."
             );
         }
 
-        var ofSkipped =
+        var skippedText =
             $"files could not be read, and stay where they are. Run it again. {FileInventory.PutBackAdvice}";
-        return Math.Max(Told(given, tally, json, $"moved to {target.Name}", ofSkipped), later > 0 ? 1 : 0);
+        return Math.Max(
+            Told(parseResult, tally, json, $"moved to {target.Name}", skippedText),
+            addedElsewhere > 0 ? 1 : 0
+        );
     }
 
-    private static Task<string?> NodeWithoutAsync(FileContents contents, string capability) =>
-        StoreOption.ReadAsync(contents.Tables.Store, store => NodeWithoutAsync(store, capability));
+    /// <summary>Returns the name of a running node that lacks the capability, or null if there is none.</summary>
+    private static Task<string?> FindNodeWithoutAsync(FileContents contents, string capability) =>
+        StoreOption.ReadAsync(contents.Tables.Store, store => FindNodeWithoutAsync(store, capability));
 
-    private static async Task<string?> NodeWithoutAsync(StoreView store, string capability)
+    private static async Task<string?> FindNodeWithoutAsync(StoreView store, string capability)
     {
-        foreach (
-            var member in await store
-                .RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'")
-                .ConfigureAwait(false)
-        )
+        var members = await store.RowsAsync("id, name, roles", "ac_life", "WHERE state <> 'Out'").ConfigureAwait(false);
+        foreach (var member in members)
         {
             if (
                 !CommaList.Split($"{member!["roles"]}").Contains(capability)

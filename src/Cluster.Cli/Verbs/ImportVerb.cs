@@ -8,41 +8,41 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>What a node would make of other products' files.</summary>
+/// <summary>
+/// The verb <c>import</c>. It shows the settings that a node would derive from other products' configuration files.
+/// </summary>
 internal static class ImportVerb
 {
-    private const string Witnesses = "Cluster:Downing:Witnesses";
+    private const string WitnessesKey = "Cluster:Downing:Witnesses";
 
     public static Command Make()
     {
         var files = new Argument<string[]>("file") { Arity = ArgumentArity.OneOrMore };
         var node = new Option<string>("--node")
         {
-            Description = "Adds the settings of this one of the hosts; else of the one that factory.xml names.",
+            Description = "Adds the settings of this host. Default: the host that factory.xml names.",
         };
         var verb = new Command(
             "import",
-            "Shows what cam.ini, loadbalance.xml and factory.xml become. Starts and changes nothing."
+            "Shows the settings that cam.ini, loadbalance.xml and factory.xml become. Starts and changes nothing."
         )
         {
             files,
             node,
         };
-        verb.SetAction(given =>
+        verb.SetAction(parseResult =>
         {
-            var imported = Imported.Of([.. given.GetRequiredValue(files).Select(ForeignFile.Read)]);
-            if ((given.GetValue(node) ?? imported.Node) is { } name)
+            var imported = Imported.Of([.. parseResult.GetRequiredValue(files).Select(ForeignFile.Read)]);
+            if ((parseResult.GetValue(node) ?? imported.Node) is { } name)
                 imported.BeNode(name);
-            RefuseWhatNodesWould(imported);
-            if (imported.Settings.TryGetValue(Witnesses, out var witness))
-                imported.Settings[Witnesses] = WitnessAddress.Shown(witness);
-            var folder = imported.FolderFault(imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? "");
-            List<string> warnings =
-            [
-                .. imported.Warnings,
-                .. folder is null ? [] : (string[])[$"A node on this machine would refuse to start: {folder}"],
-            ];
-            var found = new JsonObject
+            Validate(imported);
+            if (imported.Settings.TryGetValue(WitnessesKey, out var witness))
+                imported.Settings[WitnessesKey] = WitnessAddress.Shown(witness);
+            var folderError = imported.FolderFault(imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? "");
+            List<string> warnings = [.. imported.Warnings];
+            if (folderError is not null)
+                warnings.Add($"A node on this machine would refuse to start: {folderError}");
+            var result = new JsonObject
             {
                 ["settings"] = new JsonObject(
                     imported.Settings.Select(s => KeyValuePair.Create(s.Key, (JsonNode?)s.Value))
@@ -57,35 +57,41 @@ internal static class ImportVerb
                 ["warnings"] = Output.List(warnings),
             };
             Output
-                .Of(given)
-                .Show(found, people =>
+                .Of(parseResult)
+                .Show(result, printer =>
                 {
-                    people.Table("keys", found["keys"]);
-                    people.Table(
+                    printer.Table("keys", result["keys"]);
+                    printer.Table(
                         "settings",
                         Shown.Table(imported.Settings, s => new() { ["key"] = s.Key, ["value"] = s.Value })
                     );
                     if (imported.HasSeveralMachines)
-                        people.Line(
-                            "These are several machines: each also needs Cluster:Store:Postgres, and the same Cluster:Secret."
+                        printer.Line(
+                            "These are several machines: each also needs Cluster:Store:Postgres, "
+                                + "and the same Cluster:Secret."
                         );
-                    warnings.ForEach(people.Line);
+                    warnings.ForEach(printer.Line);
                 });
             return warnings.Count > 0 ? 1 : 0;
         });
         return verb;
     }
 
-    private static void RefuseWhatNodesWould(Imported imported)
+    /// <summary>
+    /// Rejects imported settings that a node would reject. Errors that the default options have anyway are ignored.
+    /// </summary>
+    private static void Validate(Imported imported)
     {
         var options = new ClusterOptions();
-        var anyway = ClusterOptionsValidator.Faults(options);
-        string[] faults =
+        var defaultErrors = ClusterOptionsValidator.Faults(options);
+        string[] errors =
         [
             .. ClusterOptionsBinder.Bind(options, imported.Settings),
-            .. ClusterOptionsValidator.Faults(options).Except(anyway),
+            .. ClusterOptionsValidator.Faults(options).Except(defaultErrors),
         ];
-        if (faults.Length > 0)
-            throw new RefusalException($"a node would refuse what these files become: {string.Join(' ', faults)}");
+        if (errors.Length > 0)
+            throw new RefusalException(
+                $"a node would reject the settings from these files: {string.Join(' ', errors)}"
+            );
     }
 }

@@ -5,12 +5,15 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Writes the configuration of a mirror. It contacts no machine.</summary>
+/// <summary>
+/// The verb <c>mirror</c>. It writes the configuration for two replicating servers and their witness (see
+/// <see cref="MirrorPlan"/>). It contacts no machine.
+/// </summary>
 internal static class MirrorVerb
 {
     private static readonly Argument<string> s_folder = new("FOLDER")
     {
-        Description = "A new folder, which gets one for each host.",
+        Description = "A new folder, which gets a subfolder for each host.",
     };
 
     private static readonly Option<string[]> s_servers = new("--servers")
@@ -38,7 +41,7 @@ internal static class MirrorVerb
     };
     private static readonly Option<string> s_secret = new("--secret-file")
     {
-        Description = "Holds the secret of an existing cluster.",
+        Description = "A file with the secret of an existing cluster.",
     };
 
     public static Command Make()
@@ -59,18 +62,18 @@ internal static class MirrorVerb
         return verb;
     }
 
-    private static void Run(ParseResult given)
+    private static void Run(ParseResult parseResult)
     {
         var plan = MirrorPlan.Parse(
-            given.GetRequiredValue(s_servers),
-            given.GetRequiredValue(s_witness),
-            given.GetRequiredValue(s_address),
-            given.GetValue(s_site)
+            parseResult.GetRequiredValue(s_servers),
+            parseResult.GetRequiredValue(s_witness),
+            parseResult.GetRequiredValue(s_address),
+            parseResult.GetValue(s_site)
         );
-        var secret = given.GetValue(s_secret) is { } file
+        var secret = parseResult.GetValue(s_secret) is { } file
             ? SecretFiles.Read("--secret-file", file)
             : MirrorFiles.NewSecret();
-        var folder = given.GetRequiredValue(s_folder);
+        var folder = parseResult.GetRequiredValue(s_folder);
         try
         {
             Write(plan, secret, folder);
@@ -89,12 +92,12 @@ internal static class MirrorVerb
             })
         );
         Output
-            .Of(given)
-            .Show(new JsonObject { ["url"] = $"https://{plan.Site}", ["hosts"] = hosts }, people =>
+            .Of(parseResult)
+            .Show(new JsonObject { ["url"] = $"https://{plan.Site}", ["hosts"] = hosts }, printer =>
             {
-                people.Table("hosts", hosts);
-                people.Line("Copy each folder to its host, and run there as root: sh install.sh");
-                people.Line($"Keep {folder} safe. It has the passwords and keys, which a replaced host needs again.");
+                printer.Table("hosts", hosts);
+                printer.Line("Copy each folder to its host, and run there as root: sh install.sh");
+                printer.Line($"Keep {folder} safe. It has the passwords and keys, which a replaced host needs again.");
             });
     }
 
@@ -108,9 +111,9 @@ internal static class MirrorVerb
         var files = new MirrorFiles(plan, authority, secret);
         foreach (var host in plan.Hosts)
         {
-            var own = PrivateFolder.Create(Path.Combine(folder, host.Name));
+            var hostFolder = PrivateFolder.Create(Path.Combine(folder, host.Name));
             foreach (var (name, text) in files.Of(host))
-                File.WriteAllText(Path.Combine(own, name), text);
+                File.WriteAllText(Path.Combine(hostFolder, name), text);
         }
     }
 }

@@ -5,48 +5,58 @@ using ActorCluster.Diagnostics;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Verbs that a running node carries out. Their arguments go to it by name, and it says what is wrong with them.</summary>
+/// <summary>
+/// The verbs that a running node carries out. Their arguments are passed to the node by name, and the node validates
+/// them.
+/// </summary>
 internal static class NodeVerbs
 {
     public static IEnumerable<Command> Make() =>
         new[]
         {
-            View("nodes", "Shows nodes with mode, health and load; controllers; moves."),
-            View(
+            ViewVerb("nodes", "Shows nodes with mode, health and load; controllers; moves."),
+            ViewVerb(
                 "usage",
-                "Shows each node's version, clients, messages, latency, CPU, memory and disk; the databases; the last backup."
+                "Shows each node's version, clients, messages, latency, CPU, memory and disk; "
+                    + "the databases; the last backup."
             ),
             Tasks(),
-            View("rooms", "Shows where rooms are, since when, where they were, and why.", Paged()),
-            View(
+            ViewVerb("rooms", "Shows where rooms are, since when, where they were, and why.", PagingParameters()),
+            ViewVerb(
                 "conferences",
-                "Shows the same for the audio and video of conferences, with their servers, relays and links.",
-                Paged()
+                "Shows where the audio and video of conferences are and were, with their servers, relays and links.",
+                PagingParameters()
             ),
-            View("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
-            View("audit", "Shows what operators did.", Limit()),
+            ViewVerb("events", "Shows cluster events, and the evidence on which nodes were downed.", Limit()),
+            ViewVerb("audit", "Shows what operators did.", Limit()),
             DrainVerb.Make(),
-            Act("undrain", "Lets it take its share again.", Word("node")),
-            Act("forget", "Removes a retired node from the lists, with its mode and pins.", Word("node")),
-            Act("mode", "Makes a node a worker, controller, frontend or backend.", Word("node"), Word("mode")),
-            Act(
+            ActionVerb("undrain", "Ends a drain, so that the node takes its share of the work again.", Operand("node")),
+            ActionVerb("forget", "Removes a retired node from the lists, with its mode and pins.", Operand("node")),
+            ActionVerb(
+                "mode",
+                "Makes a node a worker, controller, frontend or backend.",
+                Operand("node"),
+                Operand("mode")
+            ),
+            ActionVerb(
                 "switch",
                 "Moves a controller.",
-                Word("controller", isNeeded: false),
+                Operand("controller", isRequired: false),
                 To(),
-                Flag("--term", "The term that is to end; else the present one.")
+                Flag("--term", "The controller's term to end. Default: the current term.")
             ),
-            Act(
+            ActionVerb(
                 "move",
-                "Moves a room with its shard, or a conference. With --from STORE --to STORE: a database of the classic engine.",
-                Word("room", isNeeded: false),
-                Flag("--shard", "In place of a room."),
-                Flag("--conference", "In place of a room."),
+                "Moves a room with its shard, or a conference. "
+                    + "With --from STORE --to STORE: a database of the classic engine.",
+                Operand("room", isRequired: false),
+                Flag("--shard", "The shard to move, instead of a room."),
+                Flag("--conference", "The conference to move, instead of a room."),
                 To()
             ),
             Jobs(),
             Feed(),
-            UserVerb.Make(View("erasures", "Shows the newest erasures, and how far they are.", Limit())),
+            UserVerb.Make(ViewVerb("erasures", "Shows the newest erasures and their progress.", Limit())),
             Bundle(),
         }.Select(NodeCall.WithOptions);
 
@@ -55,20 +65,19 @@ internal static class NodeVerbs
             "tasks",
             "Shows each background task with its node, its last success and its last error; exits with 1 if one fails.",
             [],
-            async (given, asked) =>
+            async (parseResult, arguments) =>
             {
-                var view = await new NodeCall(given).ViewAsync("tasks", asked).ConfigureAwait(false);
-                Output.Of(given).ShowTables(view);
-                return
-                    view["tasks"] is JsonArray tasks && tasks.Any(task => (string?)task?["state"] == TaskTable.Failing)
-                    ? 1
-                    : 0;
+                var view = await new NodeCall(parseResult).ViewAsync("tasks", arguments).ConfigureAwait(false);
+                Output.Of(parseResult).ShowTables(view);
+                var isFailing =
+                    view["tasks"] is JsonArray tasks && tasks.Any(task => (string?)task?["state"] == TaskTable.Failing);
+                return isFailing ? 1 : 0;
             }
         );
 
     private static Command Jobs()
     {
-        var verb = View(
+        var verb = ViewVerb(
             "jobs",
             "Shows the newest jobs.",
             Flag("--state", "Queued, running, done, failed or cancelled."),
@@ -76,53 +85,62 @@ internal static class NodeVerbs
             Limit()
         );
         verb.Add(
-            Act(
+            ActionVerb(
                 "submit",
-                "Queues one, and prints its id.",
-                Word("kind"),
-                Word("input", isNeeded: false),
-                Flag("--id", "A UUID; a repeat with it queues nothing.")
+                "Queues a job, and prints its id.",
+                Operand("kind"),
+                Operand("input", isRequired: false),
+                Flag("--id", "A UUID as the job's id. Submitting the same id again queues nothing.")
             )
         );
         verb.Add(
-            Act(
+            ActionVerb(
                 "cancel",
-                "Cancels one.",
-                Word("id", isNeeded: false),
-                Flag("--kind", "All of this kind that wait, in place of one.")
+                "Cancels a job.",
+                Operand("id", isRequired: false),
+                Flag("--kind", "Cancels all waiting jobs of this kind, instead of one job.")
             )
         );
-        verb.Add(Act("retry", "Queues one again that has failed or was cancelled.", Word("id")));
+        verb.Add(ActionVerb("retry", "Queues a failed or cancelled job again.", Operand("id")));
         return verb;
     }
 
     private static Command Feed()
     {
-        var verb = View("feed", "Shows feed handlers and webhooks, and the events at which they are stuck.", Limit());
-        verb.Add(ForStuck("retry", "Tries a stuck event again now."));
-        verb.Add(ForStuck("skip", "Gives up a stuck event: the handler does not get it, and its room goes on."));
+        var verb = ViewVerb(
+            "feed",
+            "Shows feed handlers and webhooks, and the events at which they are stuck.",
+            Limit()
+        );
+        verb.Add(StuckEventVerb("retry", "Tries a stuck event again now."));
+        verb.Add(
+            StuckEventVerb(
+                "skip",
+                "Skips a stuck event: the handler does not get it, and continues with the room's next event."
+            )
+        );
         return verb;
 
-        static Command ForStuck(string name, string does) =>
-            Verb(name, does, [Word("handler"), Word("event")], (given, asked) =>
-                new NodeCall(given).ActAsync($"feed-{name}", asked)
+        static Command StuckEventVerb(string name, string description) =>
+            Verb(name, description, [Operand("handler"), Operand("event")], (parseResult, arguments) =>
+                new NodeCall(parseResult).ActAsync($"feed-{name}", arguments)
             );
     }
 
     private static Command Bundle()
     {
-        var file = Word("file", isNeeded: false);
-        var verb = new Command("bundle", "Writes what support needs into one file, without secrets and messages.")
+        var file = Operand("file", isRequired: false);
+        var verb = new Command("bundle", "Writes a support bundle into one file, without secrets or messages.")
         {
             file,
         };
         verb.SetAction(
-            async (given, cancel) =>
+            async (parseResult, cancel) =>
             {
-                var bundle = await new NodeCall(given)
+                var bundle = await new NodeCall(parseResult)
                     .ViewAsync("bundle", [new("limit", "1000")])
                     .ConfigureAwait(false);
-                var path = given.GetValue(file)
+                var path = parseResult.GetValue(file)
                     ?? $"actorcluster-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}.json";
                 try
                 {
@@ -134,62 +152,73 @@ internal static class NodeVerbs
                 {
                     throw new RefusalException($"the bundle cannot be written: {cause.Message}");
                 }
-                Output.Of(given).Show(new JsonObject { ["file"] = path }, people => people.Line(path));
+                Output.Of(parseResult).Show(new JsonObject { ["file"] = path }, printer => printer.Line(path));
             }
         );
         return verb;
     }
 
-    private static Command View(string name, string does, params Symbol[] parts) =>
-        Verb(name, does, parts, async (given, asked) =>
+    /// <summary>Creates a verb that prints the node's view of the same name.</summary>
+    private static Command ViewVerb(string name, string description, params Symbol[] parameters) =>
+        Verb(name, description, parameters, async (parseResult, arguments) =>
         {
-            Output.Of(given).ShowTables(await new NodeCall(given).ViewAsync(name, asked).ConfigureAwait(false));
+            Output
+                .Of(parseResult)
+                .ShowTables(await new NodeCall(parseResult).ViewAsync(name, arguments).ConfigureAwait(false));
             return 0;
         });
 
-    private static Command Act(string name, string does, params Symbol[] parts) =>
-        Verb(name, does, parts, (given, asked) => new NodeCall(given).ActAsync(name, asked));
+    /// <summary>Creates a verb that runs the node's action of the same name.</summary>
+    private static Command ActionVerb(string name, string description, params Symbol[] parameters) =>
+        Verb(name, description, parameters, (parseResult, arguments) =>
+            new NodeCall(parseResult).ActAsync(name, arguments)
+        );
 
+    /// <summary>Creates a verb whose action receives the values of its arguments and options by name.</summary>
     private static Command Verb(
         string name,
-        string does,
-        Symbol[] parts,
+        string description,
+        Symbol[] parameters,
         Func<ParseResult, Dictionary<string, string?>, Task<int>> run
     )
     {
-        var verb = new Command(name, does);
-        foreach (var word in parts.OfType<Argument>())
-            verb.Add(word);
-        foreach (var flag in parts.OfType<Option>())
+        var verb = new Command(name, description);
+        foreach (var operand in parameters.OfType<Argument>())
+            verb.Add(operand);
+        foreach (var flag in parameters.OfType<Option>())
             verb.Add(flag);
         verb.SetAction(
-            (given, _) =>
+            (parseResult, _) =>
                 run(
-                    given,
-                    parts.ToDictionary(
-                        part => part.Name.TrimStart('-'),
-                        part =>
-                            part is Option<string> flag ? given.GetValue(flag) : given.GetValue((Argument<string>)part)
+                    parseResult,
+                    parameters.ToDictionary(
+                        parameter => parameter.Name.TrimStart('-'),
+                        parameter => GetValue(parseResult, parameter)
                     )
                 )
         );
         return verb;
     }
 
-    private static Symbol[] Paged() =>
+    private static string? GetValue(ParseResult parseResult, Symbol parameter) =>
+        parameter is Option<string> option
+            ? parseResult.GetValue(option)
+            : parseResult.GetValue((Argument<string>)parameter);
+
+    private static Symbol[] PagingParameters() =>
         [
-            Word("find", isNeeded: false),
-            Flag("--node", "Only those on this node."),
-            Flag("--after", "The 'next' of the page before."),
+            Operand("find", isRequired: false),
+            Flag("--node", "Shows only the entries on this node."),
+            Flag("--after", "The 'next' value of the previous page."),
             Limit(),
         ];
 
-    private static Option<string> Limit() => Flag("--limit", "Rows, up to 1000; 50 by default.");
+    private static Option<string> Limit() => Flag("--limit", "The number of rows, up to 1000; 50 by default.");
 
     private static Option<string> To() => new("--to") { Description = "Name of a node.", Required = true };
 
-    private static Option<string> Flag(string name, string means) => new(name) { Description = means };
+    private static Option<string> Flag(string name, string description) => new(name) { Description = description };
 
-    private static Argument<string> Word(string name, bool isNeeded = true) =>
-        new(name) { Arity = isNeeded ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne };
+    private static Argument<string> Operand(string name, bool isRequired = true) =>
+        new(name) { Arity = isRequired ? ArgumentArity.ExactlyOne : ArgumentArity.ZeroOrOne };
 }

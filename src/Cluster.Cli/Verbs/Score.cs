@@ -5,15 +5,24 @@ using ActorCluster.Membership;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>How a resolver does over all cuts: in how many it stops everybody; and in the likely ones, into two, how often it keeps the smaller side or leaves it to chance.</summary>
+/// <summary>The rating of a split-brain resolver over all network partitions.</summary>
+/// <param name="Resolver">The resolver's name.</param>
+/// <param name="StopsEverybody">The number of partitions in which all nodes stop.</param>
+/// <param name="KeepsFewer">
+/// The number of two-way partitions, which are the likely ones, in which the smaller side survives.
+/// </param>
+/// <param name="ByChance">The number of two-way partitions in which a race decides which side survives.</param>
+/// <param name="Seconds">The average time to resolve a two-way partition.</param>
 internal sealed record Score(string Resolver, int StopsEverybody, int KeepsFewer, int ByChance, double Seconds)
 {
-    /// <summary>The best first; of equal ones that which is named first.</summary>
+    /// <summary>
+    /// Rates all resolvers and returns the best first. Resolvers with equal ratings keep their listed order.
+    /// </summary>
     public static List<Score> OfAll(int nodes) =>
         [
             .. DowningRules
                 .Resolvers(new DowningOptions { QuorumSize = nodes / 2 + 1, Referee = "n1" })
-                .Select(r => Of(r, nodes))
+                .Select(r => Rate(r, nodes))
                 .OrderBy(s => (s.StopsEverybody, s.KeepsFewer, s.ByChance)),
         ];
 
@@ -27,16 +36,16 @@ internal sealed record Score(string Resolver, int StopsEverybody, int KeepsFewer
             ["seconds"] = Seconds,
         };
 
-    private static Score Of(ISplitBrainResolver resolver, int nodes)
+    private static Score Rate(ISplitBrainResolver resolver, int nodes)
     {
-        var cuts = CutWalk.All(resolver, nodes).ToList();
-        var likely = cuts.FindAll(c => c.Groups.Length == 2);
+        var partitions = CutWalk.All(resolver, nodes).ToList();
+        var twoWay = partitions.FindAll(c => c.Groups.Length == 2);
         return new Score(
             resolver.Name,
-            cuts.Count(c => c.StopsEverybody),
-            likely.Count(c => c.KeepsFewer),
-            likely.Count(c => c.IsRace),
-            Math.Round(likely.Average(c => c.Seconds), 1)
+            partitions.Count(c => c.StopsEverybody),
+            twoWay.Count(c => c.KeepsFewer),
+            twoWay.Count(c => c.IsRace),
+            Math.Round(twoWay.Average(c => c.Seconds), 1)
         );
     }
 }

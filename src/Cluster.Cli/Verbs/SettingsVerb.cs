@@ -5,84 +5,106 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>What all nodes share: through a node, or in the store itself, which works where no node can start.</summary>
+/// <summary>
+/// The verb <c>settings</c>, which shows and changes the cluster-wide settings. It works through a node, or directly on
+/// the database if no node can start.
+/// </summary>
 internal static class SettingsVerb
 {
     public static Command Make()
     {
-        var (pairs, keys) = (
-            new Argument<string[]>("KEY VALUE") { Arity = ArgumentArity.OneOrMore },
-            new Argument<string[]>("KEY") { Arity = ArgumentArity.OneOrMore }
-        );
-        var set = new Command("set", "Changes some, all or none of them.") { pairs, StoreOption.Store };
-        var reset = new Command("reset", "Takes back an operator's value, or else the one that a node has brought.")
+        var pairs = new Argument<string[]>("KEY VALUE") { Arity = ArgumentArity.OneOrMore };
+        var keys = new Argument<string[]>("KEY") { Arity = ArgumentArity.OneOrMore };
+        var set = new Command("set", "Changes settings. Either all changes are applied, or none.")
+        {
+            pairs,
+            StoreOption.Store,
+        };
+        var reset = new Command(
+            "reset",
+            "Removes an operator's value, or otherwise the value that a node has supplied."
+        )
         {
             keys,
             StoreOption.Store,
         };
-        var verb = new Command("settings", "Shows what all nodes share; set and reset change it while they run.")
+        var verb = new Command(
+            "settings",
+            "Shows the cluster-wide settings; set and reset change them while nodes run."
+        )
         {
             set,
             reset,
             StoreOption.Store,
         };
-        verb.SetAction((given, _) => RunAsync(given, []));
-        set.SetAction((given, _) => RunAsync(given, Pairs(given.GetRequiredValue(pairs))));
+        verb.SetAction((parseResult, _) => RunAsync(parseResult, []));
+        set.SetAction((parseResult, _) => RunAsync(parseResult, ParsePairs(parseResult.GetRequiredValue(pairs))));
         reset.SetAction(
-            (given, _) =>
+            (parseResult, _) =>
                 RunAsync(
-                    given,
-                    [.. given.GetRequiredValue(keys).Select(key => new KeyValuePair<string, string?>(key, null))]
+                    parseResult,
+                    [.. parseResult.GetRequiredValue(keys).Select(key => new KeyValuePair<string, string?>(key, null))]
                 )
         );
         return NodeCall.WithOptions(verb);
     }
 
-    private static List<KeyValuePair<string, string?>> Pairs(string[] words) =>
-        [
-            .. (
-                words[0].Contains('=', StringComparison.Ordinal)
-                    ? words.Select(word => word.Split('=', 2))
-                    : words.Chunk(2)
-            ).Select(pair =>
-                pair is [var key, var value]
-                    ? new KeyValuePair<string, string?>(key, value)
-                    : throw new RefusalException($"{pair[0]} has no value; give KEY VALUE.")
-            ),
-        ];
-
-    private static async Task<int> RunAsync(ParseResult given, List<KeyValuePair<string, string?>> changes)
+    /// <summary>
+    /// Parses either <c>KEY=VALUE</c> arguments or alternating keys and values. The first argument decides which.
+    /// </summary>
+    private static List<KeyValuePair<string, string?>> ParsePairs(string[] args)
     {
-        var isNamed = given.GetValue(StoreOption.Store) is not null;
-        if (isNamed && given.GetValue(NodeCall.Url) is not null)
+        var usesEquals = args[0].Contains('=', StringComparison.Ordinal);
+        var pairs = usesEquals ? args.Select(arg => arg.Split('=', 2)) : args.Chunk(2);
+        List<KeyValuePair<string, string?>> changes = [];
+        foreach (var pair in pairs)
+        {
+            if (pair is not [var key, var value])
+                throw new RefusalException($"{pair[0]} has no value; give KEY VALUE.");
+            changes.Add(new(key, value));
+        }
+        return changes;
+    }
+
+    private static async Task<int> RunAsync(ParseResult parseResult, List<KeyValuePair<string, string?>> changes)
+    {
+        var hasStoreOption = parseResult.GetValue(StoreOption.Store) is not null;
+        if (hasStoreOption && parseResult.GetValue(NodeCall.Url) is not null)
             throw new RefusalException("give --store or --url, not both.");
-        var isOfStore = isNamed || (NodeCall.Named(given) is null && StoreOption.Named(given) is not null);
-        if (!isOfStore && changes.Count > 0)
-            return await new NodeCall(given).ActAsync("settings", changes).ConfigureAwait(false);
+        var usesDatabase =
+            hasStoreOption || (NodeCall.Named(parseResult) is null && StoreOption.Named(parseResult) is not null);
+        if (!usesDatabase && changes.Count > 0)
+            return await new NodeCall(parseResult).ActAsync("settings", changes).ConfigureAwait(false);
         Output
-            .Of(given)
+            .Of(parseResult)
             .ShowTables(
-                isOfStore
-                    ? Shown.Settings(await InStoreAsync(StoreOption.AddressOf(given), changes).ConfigureAwait(false))
-                    : await new NodeCall(given).ViewAsync("settings", []).ConfigureAwait(false)
+                usesDatabase
+                    ? Shown.Settings(
+                        await ApplyInDatabaseAsync(StoreOption.AddressOf(parseResult), changes).ConfigureAwait(false)
+                    )
+                    : await new NodeCall(parseResult).ViewAsync("settings", []).ConfigureAwait(false)
             );
         return 0;
     }
 
-    private static async Task<LiveSettings> InStoreAsync(
+    /// <summary>
+    /// Applies the changes directly in the database, and returns the resulting settings. A null value resets its key.
+    /// </summary>
+    private static async Task<LiveSettings> ApplyInDatabaseAsync(
         StoreAddress store,
         List<KeyValuePair<string, string?>> changes
     )
     {
-        var present = await StoreOption
+        var current = await StoreOption
             .ReadAsync(store, view => new SettingTable(store, view.Db).ReadAsync())
             .ConfigureAwait(false);
         if (changes.Count == 0)
-            return present;
-        await using var line = new StoreLine(store);
+            return current;
+        await using var connection = new StoreLine(store);
         try
         {
-            return await line.TransactAsync(async db =>
+            return await connection
+                .TransactAsync(async db =>
                 {
                     var changed = await new SettingTable(store, db).OrderAsync(_ => changes).ConfigureAwait(false);
                     await new AuditTable(store, db)

@@ -6,7 +6,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>What the store says of the cluster.</summary>
+/// <summary>The verb <c>status</c>. It shows the cluster's state as the database records it.</summary>
 internal static class StatusVerb
 {
     public static Command Make() =>
@@ -20,25 +20,28 @@ internal static class StatusVerb
 
     private static async Task<int> RunAsync(StoreView store, Output output)
     {
-        const string Member =
-            "name, place AS inc, CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status, address AS link, url AS clients, roles, zone, why AS \"downReason\", id";
-        var members = await store.RowsAsync(Member, "ac_life", "ORDER BY place, name").ConfigureAwait(false);
-        var running = new HashSet<long>();
+        const string MemberColumns = """
+            name, place AS inc,
+            CASE state WHEN 'In' THEN 'up' WHEN 'Out' THEN 'down' ELSE 'joining' END AS status,
+            address AS link, url AS clients, roles, zone, why AS "downReason", id
+            """;
+        var members = await store.RowsAsync(MemberColumns, "ac_life", "ORDER BY place, name").ConfigureAwait(false);
+        var runningIncarnations = new HashSet<long>();
         foreach (var member in members.Select(m => m!.AsObject()))
         {
-            // After the end of all nodes nobody is left to write that down.
+            // If all nodes have ended, none is left to update the rows, so check whether the node is still running.
             if (
                 (string?)member["status"] != "down"
                 && !await Membership
                     .MembershipTable.IsRunningAsync(store.Db, store.Address, (long)member["id"]!)
                     .ConfigureAwait(false)
             )
-                (member["status"], member["downReason"]) = (
-                    "gone",
-                    "its process has ended, or cannot reach the database"
-                );
+            {
+                member["status"] = "gone";
+                member["downReason"] = "its process has ended, or cannot reach the database";
+            }
             if ((string?)member["status"] == "up")
-                running.Add((long)member["id"]!);
+                runningIncarnations.Add((long)member["id"]!);
             member.Remove("id");
         }
 
@@ -47,7 +50,7 @@ internal static class StatusVerb
             .ConfigureAwait(false);
         foreach (var controller in controllers.Select(c => c!.AsObject()))
         {
-            if (!running.Contains((long)controller["life"]!))
+            if (!runningIncarnations.Contains((long)controller["life"]!))
                 controller["holder"] = ""; // The row keeps the name of a node that has ended.
             controller.Remove("life");
         }
@@ -65,32 +68,37 @@ internal static class StatusVerb
                     $"WHERE until > {store.Address.Sql.NowMs} GROUP BY owner ORDER BY owner"
                 )
                 .ConfigureAwait(false),
-            ["tasks"] = await TasksAsync(store, members).ConfigureAwait(false),
+            ["tasks"] = await ReadTasksAsync(store, members).ConfigureAwait(false),
             ["findings"] = CheckVerb.Listed([
                 .. replication?.Findings ?? [],
                 .. await store.FindingsAsync().ConfigureAwait(false),
             ]),
         };
-        output.Show(status, people =>
+        output.Show(status, printer =>
         {
-            people.Line($"{status["store"]}: {members.Count(m => (string?)m!["status"] == "up")} up");
+            printer.Line($"{status["store"]}: {members.Count(m => (string?)m!["status"] == "up")} up");
             foreach (var (title, rows) in status)
-                people.Table(title, rows);
+                printer.Table(title, rows);
         });
-        return running.Count > 0 || !store.Tables.Contains("ac_life") ? 0 : 1;
+        return runningIncarnations.Count > 0 || !store.Tables.Contains("ac_life") ? 0 : 1;
     }
 
-    /// <summary>Those of the nodes that are up. The rows of a killed node stay until another one downs it.</summary>
-    private static async Task<JsonArray> TasksAsync(StoreView store, JsonArray members)
+    /// <summary>
+    /// Returns the background tasks of the nodes that are up, and the tasks that no node hosts. A killed node's rows
+    /// remain in the table until another node downs it.
+    /// </summary>
+    private static async Task<JsonArray> ReadTasksAsync(StoreView store, JsonArray members)
     {
         if (!store.Tables.Contains(TaskTable.Name))
             return [];
-        var up = members
+        var upNodes = members
             .Where(member => (string?)member!["status"] == "up")
             .Select(member => (string?)member!["name"])
             .ToHashSet();
         var tasks = await new TaskTable(store.Address, store.Db).ReadAsync().ConfigureAwait(false);
-        tasks.RemoveAll(task => (string?)task!["state"] != TaskTable.Unhosted && !up.Contains((string?)task["node"]));
+        tasks.RemoveAll(task =>
+            (string?)task!["state"] != TaskTable.Unhosted && !upNodes.Contains((string?)task["node"])
+        );
         return tasks;
     }
 }

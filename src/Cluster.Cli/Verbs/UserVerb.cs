@@ -7,11 +7,11 @@ using ActorCluster.UserData;
 
 namespace ActorCluster.Cli.Verbs;
 
-/// <summary>Export and erasure of one user's data.</summary>
+/// <summary>The verbs <c>user export</c> and <c>user erase</c>, which export or erase one user's data.</summary>
 internal static class UserVerb
 {
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan s_progressEvery = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_progressInterval = TimeSpan.FromSeconds(5);
 
     public static Command Make(Command erasures) =>
         new("user", "Exports or erases a user's data.") { Export(), Erase(), erasures };
@@ -20,14 +20,15 @@ internal static class UserVerb
 
     private static Command Export()
     {
-        var (user, file) = (User(), new Argument<string>("file") { Description = "A new ZIP file." });
+        var user = User();
+        var file = new Argument<string>("file") { Description = "A new ZIP file." };
         var verb = new Command("export", "Writes a user's profile, messages and files into a ZIP file.") { user, file };
         verb.SetAction(
-            async (given, _) =>
+            async (parseResult, _) =>
             {
-                var path = given.GetRequiredValue(file);
-                await new NodeCall(given)
-                    .DownloadAsync($"export?of={Uri.EscapeDataString(given.GetRequiredValue(user))}", path)
+                var path = parseResult.GetRequiredValue(file);
+                await new NodeCall(parseResult)
+                    .DownloadAsync($"export?of={Uri.EscapeDataString(parseResult.GetRequiredValue(user))}", path)
                     .ConfigureAwait(false);
                 await using var zip = await ZipFile.OpenReadAsync(path, CancellationToken.None).ConfigureAwait(false);
                 var missing = zip.Entries.Count(ExportJson.IsMissing);
@@ -35,16 +36,17 @@ internal static class UserVerb
                 if (missing > 0)
                     json["missing"] = missing;
                 Output
-                    .Of(given)
-                    .Show(json, people =>
+                    .Of(parseResult)
+                    .Show(json, printer =>
                     {
-                        people.Line(path);
+                        printer.Line(path);
                         if (missing == 0)
                             return;
-                        people.Line(
-                            $"It lacks {missing:N0} lost, damaged or unreadable files. To see why, run: actorcluster check --contents"
+                        printer.Line(
+                            $"It lacks {missing:N0} lost, damaged or unreadable files. "
+                                + "To see why, run: actorcluster check --contents"
                         );
-                        people.Line("That does not list the files that were given up.");
+                        printer.Line("That does not list the files that were given up.");
                     });
                 return missing == 0 ? 0 : 1;
             }
@@ -54,44 +56,48 @@ internal static class UserVerb
 
     private static Command Erase()
     {
-        var (user, yes) = (User(), new Option<bool>("--yes") { Description = "Confirms it." });
+        var user = User();
+        var yes = new Option<bool>("--yes") { Description = "Confirms the erasure." };
         var verb = new Command(
             "erase",
-            "Deletes a user's messages, files, reactions and status for good, and waits until that is done."
+            "Permanently deletes a user's messages, files, reactions and status, and waits until that is done."
         )
         {
             user,
             yes,
         };
         verb.SetAction(
-            (given, _) =>
+            (parseResult, _) =>
             {
-                if (!given.GetValue(yes))
+                if (!parseResult.GetValue(yes))
                     throw new RefusalException("an erasure cannot be undone. Add --yes to go ahead.");
-                var call = new NodeCall(given);
-                return call.ActAsync("erase", [new("user", given.GetValue(user))], () =>
-                    WaitAsync(call, given.GetValue(user), given.InvocationConfiguration.Error)
+                var client = new NodeCall(parseResult);
+                return client.ActAsync("erase", [new("user", parseResult.GetValue(user))], () =>
+                    WaitAsync(client, parseResult.GetValue(user), parseResult.InvocationConfiguration.Error)
                 );
             }
         );
         return verb;
     }
 
-    private static async Task<JsonObject> WaitAsync(NodeCall call, string? user, TextWriter progress)
+    /// <summary>
+    /// Polls the node until the user's erasure is done, prints the progress, and returns the outcome.
+    /// </summary>
+    private static async Task<JsonObject> WaitAsync(NodeCall client, string? user, TextWriter progress)
     {
         var sinceProgress = Stopwatch.StartNew();
         while (true)
         {
-            await Task.Delay(s_lookEvery).ConfigureAwait(false);
-            var erasure = (await call.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]
+            await Task.Delay(s_pollInterval).ConfigureAwait(false);
+            var erasure = (await client.ViewAsync("erasures", [new("of", user)]).ConfigureAwait(false))["erasures"]
                 ?.AsArray()
                 .FirstOrDefault()
                 ?? throw new RefusalException("the database has lost the request. Run this again.");
             if ($"{erasure["state"]}" != "Done")
             {
-                if (sinceProgress.Elapsed < s_progressEvery)
+                if (sinceProgress.Elapsed < s_progressInterval)
                     continue;
-                var line = await ProgressOfAsync(call, erasure).ConfigureAwait(false);
+                var line = await DescribeProgressAsync(client, erasure).ConfigureAwait(false);
                 await progress.WriteLineAsync(Output.Plain(line)).ConfigureAwait(false);
                 sinceProgress.Restart();
                 continue;
@@ -108,21 +114,23 @@ internal static class UserVerb
         }
     }
 
-    private static async Task<string> ProgressOfAsync(NodeCall call, JsonNode erasure)
+    private static async Task<string> DescribeProgressAsync(NodeCall client, JsonNode erasure)
     {
-        var done = $"erasing: {(double?)erasure["progress"] * 100:0} %. It goes on without this command.";
+        var progress = $"erasing: {(double?)erasure["progress"] * 100:0} %. It goes on without this command.";
         try
         {
-            var failing = (await call.ViewAsync("tasks", []).ConfigureAwait(false))["tasks"]
+            var failing = (await client.ViewAsync("tasks", []).ConfigureAwait(false))["tasks"]
                 ?.AsArray()
                 .FirstOrDefault(task =>
                     (string?)task?["task"] == "erasure" && (string?)task["state"] == TaskTable.Failing
                 );
-            return failing is null ? done : $"{done} An erasure fails, and is retried: {failing["lastError"]}";
+            return failing is null
+                ? progress
+                : $"{progress} An erasure is failing and being retried: {failing["lastError"]}";
         }
-        catch (RefusalException cause) // A node of 0.3.0 has no such view.
+        catch (RefusalException cause) // Nodes of release 0.3.0 have no tasks view.
         {
-            return $"{done} The node does not say whether it fails: {cause.Message}";
+            return $"{progress} The node does not report whether it is failing: {cause.Message}";
         }
     }
 }
