@@ -4,22 +4,25 @@ using Akka.Hosting;
 
 namespace ActorCluster.AI;
 
-/// <summary>One assistant of this node. Thread-safe.</summary>
+/// <summary>An assistant that is registered on this node: its user id, options and rate limit. Thread-safe.</summary>
 internal sealed class Assistant(string user, AssistantOptions options)
 {
-    /// <summary>The builder is the one object that both <c>WithAssistant</c> and the services have.</summary>
+    /// <summary>
+    /// The assistants of each node. They are keyed by the builder, because it is the only object that both
+    /// <c>WithAssistant</c> and the services can access.
+    /// </summary>
     private static readonly ConditionalWeakTable<AkkaConfigurationBuilder, Dictionary<string, Assistant>> s_all = [];
 
-    private readonly MessageRates _answers = new(options.AnswersPerMinute);
+    private readonly MessageRates _rateLimit = new(options.AnswersPerMinute);
 
     public string User => user;
 
     public AssistantOptions Options => options;
 
-    /// <summary>By user id.</summary>
+    /// <summary>Returns a node's assistants by user id.</summary>
     public static Dictionary<string, Assistant> AllOf(AkkaConfigurationBuilder akka) =>
         s_all.GetValue(akka, static _ => new(StringComparer.Ordinal));
 
-    /// <summary>Counts a question, unless the room has had too many.</summary>
-    public bool MayAnswerIn(string room) => _answers.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;
+    /// <summary>Counts a question against the room's rate limit. Returns false if the limit is exceeded.</summary>
+    public bool MayAnswerIn(string room) => _rateLimit.Take(room, TimeProvider.System.GetElapsedTime(0)) == 0;
 }

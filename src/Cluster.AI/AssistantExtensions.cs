@@ -7,10 +7,13 @@ namespace ActorCluster.AI;
 /// <summary>Adds assistants to a node (docs/assistants.md).</summary>
 public static class AssistantExtensions
 {
-    /// <summary>Adds a user who answers when a room's member mentions them, or somebody writes to them. Call it on every node.</summary>
+    /// <summary>
+    /// Adds an assistant: a user that answers with a language model when it is mentioned in a room or receives a direct
+    /// message. Call it on every node.
+    /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>, after <c>WithChatRooms</c>.</param>
-    /// <param name="user">The assistant's user id, with which nobody must be able to sign in.</param>
-    /// <param name="configure">Sets its options.</param>
+    /// <param name="user">The assistant's user id. No real user must be able to sign in with it.</param>
+    /// <param name="configure">Sets the assistant's options.</param>
     /// <exception cref="ClusterStartException">The id or an option is invalid.</exception>
     public static AkkaConfigurationBuilder WithAssistant(
         this AkkaConfigurationBuilder akka,
@@ -23,13 +26,13 @@ public static class AssistantExtensions
         var options = new AssistantOptions();
         configure?.Invoke(options);
         var all = Assistant.AllOf(akka);
-        List<string> faults = [.. options.Faults()];
+        List<string> errors = [.. options.Faults()];
         if (!ChatNames.IsUser(user))
-            faults.Add("give a user id of 1 to 64 characters.");
+            errors.Add("give a user id of 1 to 64 characters.");
         else if (all.ContainsKey(user))
-            faults.Add("there are two with that id.");
-        if (faults.Count > 0)
-            throw new ClusterStartException(string.Join('\n', faults.Select(fault => $"Assistant '{user}': {fault}")));
+            errors.Add("there are two with that id.");
+        if (errors.Count > 0)
+            throw new ClusterStartException(string.Join('\n', errors.Select(error => $"Assistant '{user}': {error}")));
 
         all.Add(user, new Assistant(user, options));
         return all.Count > 1

@@ -3,10 +3,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.AI;
 
-/// <summary>How an assistant answers. Give it the same options on every node.</summary>
+/// <summary>The options of an assistant. Use the same options on every node.</summary>
 public sealed class AssistantOptions
 {
-    /// <summary>Finds the model among the services of one answer. By default it is the registered <see cref="IChatClient"/>.</summary>
+    /// <summary>
+    /// Resolves the model's client from the services of one answer. The default is the registered
+    /// <see cref="IChatClient"/>.
+    /// </summary>
     public Func<IServiceProvider, IChatClient> Client { get; set; } =
         static services => services.GetRequiredService<IChatClient>();
 
@@ -16,16 +19,26 @@ public sealed class AssistantOptions
     /// <summary>The model, temperature, tools and so on. Each call gets a copy.</summary>
     public ChatOptions? Chat { get; set; }
 
-    /// <summary>How many messages the model gets at most, the question included: 1 to 1,000; 30 by default.</summary>
+    /// <summary>
+    /// The maximum number of messages that are sent to the model, including the question: 1 to 1,000; 30 by default.
+    /// </summary>
     public int ContextMessages { get; set; } = 30;
 
-    /// <summary>How many characters they have at most; 32,000 by default. The question is always sent.</summary>
+    /// <summary>
+    /// The maximum total length of those messages in characters; 32,000 by default. The question is always sent.
+    /// </summary>
     public int ContextCharacters { get; set; } = 32_000;
 
-    /// <summary>How many questions of one room are answered, at once and in each minute: 1 to 10,000; 20 by default.</summary>
+    /// <summary>
+    /// The maximum number of questions that are answered per room, in a burst and per minute: 1 to 10,000; 20 by
+    /// default.
+    /// </summary>
     public int AnswersPerMinute { get; set; } = 20;
 
-    /// <summary>How often the model is called while it fails before its first word: 1 to 5; 3 by default.</summary>
+    /// <summary>
+    /// The maximum number of calls to the model for one answer: 1 to 5; 3 by default. A call is retried only if it
+    /// fails before it has produced text.
+    /// </summary>
     public int Calls { get; set; } = 3;
 
     /// <summary>How long the model may send nothing: 10 ms to 90 s; 60 s by default.</summary>
@@ -35,8 +48,9 @@ public sealed class AssistantOptions
     public TimeSpan Timeout { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// An answer without a <see cref="ChatResponseUpdate.FinishReason"/> counts as interrupted, since a connection that ends early
-    /// shows nothing else. True by default; turn it off for a client that never gives one.
+    /// Whether an answer without a <see cref="ChatResponseUpdate.FinishReason"/> counts as interrupted. That is the
+    /// only sign of a connection that ended early. True by default; turn it off for a client that never reports a
+    /// finish reason.
     /// </summary>
     public bool NeedsFinishReason { get; set; } = true;
 

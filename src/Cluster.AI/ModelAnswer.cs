@@ -3,20 +3,21 @@ using Microsoft.Extensions.AI;
 
 namespace ActorCluster.AI;
 
-/// <summary>The model has failed, stalled or not finished.</summary>
+/// <summary>The model failed, stalled or did not finish its answer.</summary>
 internal sealed class ModelException(string message, Exception? cause = null) : Exception(message, cause);
 
-/// <summary>The text of one answer, within the assistant's limits.</summary>
+/// <summary>Streams one answer from the model, with the assistant's timeouts and retries.</summary>
 internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage> prompt, AssistantOptions options)
 {
-    /// <exception cref="ModelException">The text is not whole.</exception>
+    /// <summary>Returns the pieces of the answer's text as they arrive.</summary>
+    /// <exception cref="ModelException">The answer is incomplete.</exception>
     public async IAsyncEnumerable<string> PiecesAsync([EnumeratorCancellation] CancellationToken stop = default)
     {
-        using var whole = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        whole.CancelAfter(options.Timeout);
-        for (var number = 1; ; number++)
+        using var answerTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        answerTimeout.CancelAfter(options.Timeout);
+        for (var attempt = 1; ; attempt++)
         {
-            var call = new Call(options, whole.Token);
+            var call = new Call(options, answerTimeout.Token);
             await using (call.ConfigureAwait(false))
             {
                 var hasText = false;
@@ -29,54 +30,61 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
                 stop.ThrowIfCancellationRequested();
                 if (call.Failure is not { } failure)
                     yield break;
-                if (hasText || call.HasFinished || number == options.Calls || whole.IsCancellationRequested)
+                if (hasText || call.HasFinished || attempt == options.Calls || answerTimeout.IsCancellationRequested)
                     throw failure;
             }
 
-            await Task.Delay(TimeSpan.FromSeconds(number), stop).ConfigureAwait(false);
+            await Task.Delay(TimeSpan.FromSeconds(attempt), stop).ConfigureAwait(false);
         }
     }
 
     /// <summary>One request to the model.</summary>
-    private sealed class Call(AssistantOptions options, CancellationToken whole) : IAsyncDisposable
+    private sealed class Call(AssistantOptions options, CancellationToken answerTimeout) : IAsyncDisposable
     {
-        private readonly CancellationTokenSource _silence = CancellationTokenSource.CreateLinkedTokenSource(whole);
+        private readonly CancellationTokenSource _silenceTimeout = CancellationTokenSource.CreateLinkedTokenSource(
+            answerTimeout
+        );
         private IAsyncEnumerator<ChatResponseUpdate>? _updates;
-        private Task<bool>? _step;
-        private ChatFinishReason? _reason;
+        private Task<bool>? _moveNext;
+        private ChatFinishReason? _finishReason;
 
         public ModelException? Failure { get; private set; }
 
-        /// <summary>The model has said why it ends, so another call would end alike.</summary>
-        public bool HasFinished => _reason is not null;
+        /// <summary>Whether the model has reported a finish reason. A retry would then end in the same way.</summary>
+        public bool HasFinished => _finishReason is not null;
 
-        /// <summary>Null at the end.</summary>
+        /// <summary>
+        /// Returns the next piece of text, which may be empty, or null at the end. <see cref="Failure"/> is then set if
+        /// the call failed.
+        /// </summary>
         public async Task<string?> NextAsync(IChatClient client, IReadOnlyList<ChatMessage> prompt)
         {
             try
             {
-                _silence.CancelAfter(options.Silence);
+                _silenceTimeout.CancelAfter(options.Silence);
                 _updates ??= client
-                    .GetStreamingResponseAsync(prompt, options.Chat?.Clone(), _silence.Token)
-                    .GetAsyncEnumerator(_silence.Token);
-                _step = _updates.MoveNextAsync().AsTask();
-                if (await _step.WaitAsync(_silence.Token).ConfigureAwait(false))
+                    .GetStreamingResponseAsync(prompt, options.Chat?.Clone(), _silenceTimeout.Token)
+                    .GetAsyncEnumerator(_silenceTimeout.Token);
+                _moveNext = _updates.MoveNextAsync().AsTask();
+                if (await _moveNext.WaitAsync(_silenceTimeout.Token).ConfigureAwait(false))
                 {
-                    _reason = _updates.Current.FinishReason ?? _reason;
+                    _finishReason = _updates.Current.FinishReason ?? _finishReason;
                     return _updates.Current.Role == ChatRole.Tool ? "" : _updates.Current.Text;
                 }
 
-                if (_reason is null && options.NeedsFinishReason)
+                if (_finishReason is null && options.NeedsFinishReason)
                     Failure = new("The model's answer ended without a finish reason.");
-                else if (_reason == ChatFinishReason.Length || _reason == ChatFinishReason.ContentFilter)
-                    Failure = new($"The model ended for: {_reason}.");
+                else if (_finishReason == ChatFinishReason.Length || _finishReason == ChatFinishReason.ContentFilter)
+                    Failure = new($"The model stopped with the finish reason {_finishReason}.");
             }
             catch (Exception cause)
             {
-                Failure =
-                    whole.IsCancellationRequested ? new($"The model did not finish within {options.Timeout}.")
-                    : _silence.IsCancellationRequested ? new($"The model sent nothing for {options.Silence}.")
-                    : new("The model failed.", cause);
+                if (answerTimeout.IsCancellationRequested)
+                    Failure = new($"The model did not finish within {options.Timeout}.");
+                else if (_silenceTimeout.IsCancellationRequested)
+                    Failure = new($"The model sent nothing for {options.Silence}.");
+                else
+                    Failure = new("The model failed.", cause);
             }
 
             return null;
@@ -84,11 +92,11 @@ internal sealed class ModelAnswer(IChatClient client, IReadOnlyList<ChatMessage>
 
         public async ValueTask DisposeAsync()
         {
-            await _silence.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _silence.Dispose();
+            await _silenceTimeout.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _silenceTimeout.Dispose();
 
-            // An enumerator cannot be disposed during a step, which may ignore its token.
-            _ = _step?.ContinueWith(_ => _updates!.DisposeAsync().AsTask(), TaskScheduler.Default);
+            // An enumerator cannot be disposed while MoveNextAsync is running, and that call may ignore its token.
+            _ = _moveNext?.ContinueWith(_ => _updates!.DisposeAsync().AsTask(), TaskScheduler.Default);
         }
     }
 }

@@ -4,33 +4,35 @@ using ModelMessage = Microsoft.Extensions.AI.ChatMessage;
 
 namespace ActorCluster.AI;
 
-/// <summary>Turns a room's messages into what the model is sent.</summary>
+/// <summary>Builds the model's prompt from a room's messages.</summary>
 internal static class Prompt
 {
-    /// <param name="assistant">Its own messages get the role of the assistant.</param>
-    /// <param name="messages">The oldest first, and the question last.</param>
-    /// <param name="namesAuthors">Several users take part, so each text begins with its author's id.</param>
+    /// <summary>
+    /// Returns the system instructions, followed by the newest messages that fit the character limit.
+    /// </summary>
+    /// <param name="assistant">The assistant, whose own messages get the assistant role.</param>
+    /// <param name="messages">The messages, oldest first. The last one is the question.</param>
+    /// <param name="namesAuthors">
+    /// Whether each text is prefixed with its author's id, because several users take part.
+    /// </param>
     public static List<ModelMessage> Of(Assistant assistant, IReadOnlyList<RoomEntry> messages, bool namesAuthors)
     {
         List<ModelMessage> prompt = [];
         var characters = 0;
-        foreach (
-            var message in messages
-                .Reverse()
-                .Where(message => message.Text.Length > 0 && message.Stream != StreamState.Open)
-        )
+        var newestFirst = messages
+            .Reverse()
+            .Where(message => message.Text.Length > 0 && message.Stream != StreamState.Open);
+        foreach (var message in newestFirst)
         {
             characters += message.Text.Length;
             if (prompt.Count > 0 && characters > assistant.Options.ContextCharacters)
                 break;
-            prompt.Add(
-                message.User == assistant.User
-                    ? new(ChatRole.Assistant, message.Text)
-                    : new(
-                        ChatRole.User,
-                        namesAuthors && !message.IsSystem ? $"{message.User}: {message.Text}" : message.Text
-                    )
-            );
+            if (message.User == assistant.User)
+                prompt.Add(new(ChatRole.Assistant, message.Text));
+            else if (namesAuthors && !message.IsSystem)
+                prompt.Add(new(ChatRole.User, $"{message.User}: {message.Text}"));
+            else
+                prompt.Add(new(ChatRole.User, message.Text));
         }
 
         if (assistant.Options.Instructions is { Length: > 0 } instructions)

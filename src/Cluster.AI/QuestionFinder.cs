@@ -7,7 +7,10 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.AI;
 
-/// <summary>Follows the feed, and submits a job for each question. A model is too slow to be called here.</summary>
+/// <summary>
+/// A feed handler that submits an <see cref="AnswerJob"/> for each question to an assistant, and accepts the
+/// assistants' invitations. The model is too slow to be called from the feed itself.
+/// </summary>
 internal sealed partial class QuestionFinder(
     AkkaConfigurationBuilder akka,
     IChatRooms rooms,
@@ -27,7 +30,7 @@ internal sealed partial class QuestionFinder(
             await rooms.JoinAsync(room, entry.Whom, cancel).ConfigureAwait(false);
         if (!MayBeQuestion(entry))
             return;
-        foreach (var user in await AddresseesAsync(room, entry).ConfigureAwait(false))
+        foreach (var user in await GetAddresseesAsync(room, entry).ConfigureAwait(false))
         {
             if (!_assistants.TryGetValue(user, out var assistant))
                 continue;
@@ -40,25 +43,35 @@ internal sealed partial class QuestionFinder(
                     )
                     .ConfigureAwait(false);
             else
-                PassedOver(log, user, entry.Seq);
+                RateLimited(log, user, entry.Seq);
         }
     }
 
     [LoggerMessage(
         2600,
         LogLevel.Debug,
-        "Assistant {User} does not answer message {Seq}: its room is beyond AnswersPerMinute."
+        "Assistant {User} does not answer message {Seq}: its room has exceeded AnswersPerMinute.",
+        EventName = "PassedOver"
     )]
-    private static partial void PassedOver(ILogger log, string user, long seq);
+    private static partial void RateLimited(ILogger log, string user, long seq);
 
-    /// <summary>Answers are streamed, so no two assistants answer each other, not even those of two applications.</summary>
+    /// <summary>
+    /// Returns whether an entry is a plain message from a user. Streamed messages are excluded, so that assistants
+    /// never answer each other, even across applications.
+    /// </summary>
     private bool MayBeQuestion(RoomEntry entry) =>
         entry is { Kind: RoomEntryKind.Said, IsOff: false, IsSystem: false, Stream: StreamState.None, Text.Length: > 0 }
         && !_assistants.ContainsKey(entry.User);
 
-    private async Task<IReadOnlyList<string>> AddresseesAsync(string room, RoomEntry message) =>
-        RoomName.KindOf(room) == RoomKind.Direct ? RoomName.UsersOf(room)
-        : MentionParser.HasSign(message.Text)
-            ? await tables.Journal.Mentions.UnreadByAsync(room, message.Seq).ConfigureAwait(false)
-        : [];
+    /// <summary>
+    /// Returns both users of a direct conversation, or otherwise the mentioned users who have not read the message yet.
+    /// </summary>
+    private async Task<IReadOnlyList<string>> GetAddresseesAsync(string room, RoomEntry message)
+    {
+        if (RoomName.KindOf(room) == RoomKind.Direct)
+            return RoomName.UsersOf(room);
+        if (!MentionParser.HasSign(message.Text))
+            return [];
+        return await tables.Journal.Mentions.UnreadByAsync(room, message.Seq).ConfigureAwait(false);
+    }
 }

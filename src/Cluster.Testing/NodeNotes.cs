@@ -2,8 +2,10 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Testing;
 
-/// <summary>Takes down what nodes log, for whoever has to find out why a test failed.</summary>
-internal sealed class NodeNotes(string node, Action<string> note) : ILoggerProvider, ILogger
+/// <summary>
+/// A logger that passes a node's log lines to <see cref="TestCluster.Notes"/>, for diagnosing failed tests.
+/// </summary>
+internal sealed class NodeNotes(string node, Action<string> addNote) : ILoggerProvider, ILogger
 {
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -22,9 +24,9 @@ internal sealed class NodeNotes(string node, Action<string> note) : ILoggerProvi
         Func<TState, Exception?, string> formatter
     )
     {
-        // Akka puts the time, its thread and its address before each line, and a stack behind it.
+        // Remove the time, thread and address that Akka puts before each line, and the stack trace after it.
         var text = formatter(state, exception).Split('\n')[0];
         text = text[(text.LastIndexOf("][", StringComparison.Ordinal) + 1)..];
-        note($"{node} {logLevel}: {text[..Math.Min(text.Length, 400)]} {exception?.Message}");
+        addNote($"{node} {logLevel}: {text[..Math.Min(text.Length, 400)]} {exception?.Message}");
     }
 }

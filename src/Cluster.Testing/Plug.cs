@@ -3,7 +3,10 @@ using Akka.Actor.Setup;
 
 namespace ActorCluster.Testing;
 
-/// <summary>What a node's actors and its calls to the store go through, and a test can pull.</summary>
+/// <summary>
+/// The fault injection switches of one test node. The node's actors and database calls pass through them, so that a
+/// test can freeze the node or disconnect it from the database.
+/// </summary>
 internal sealed class Plug : Setup
 {
     private TaskCompletionSource? _frozen;
@@ -12,6 +15,7 @@ internal sealed class Plug : Setup
 
     public bool IsFrozen => !Thawed.IsCompleted;
 
+    /// <summary>A task that completes when the node is not frozen.</summary>
     public Task Thawed => Volatile.Read(ref _frozen)?.Task ?? Task.CompletedTask;
 
     public void Freeze() =>
@@ -19,14 +23,19 @@ internal sealed class Plug : Setup
 
     public void Thaw() => Interlocked.Exchange(ref _frozen, null)?.SetResult();
 
+    /// <summary>
+    /// Runs before each database call. It waits while the node is frozen, and throws while it is disconnected from the
+    /// database.
+    /// </summary>
     public async Task ReachStoreAsync()
     {
         await Thawed.ConfigureAwait(false);
         if (IsStoreCut)
-            throw new StoreCutException();
+            throw new StoreDisconnectedException();
     }
 
-    private sealed class StoreCutException() : DbException("The test has disconnected this node from the database.")
+    private sealed class StoreDisconnectedException()
+        : DbException("The test has disconnected this node from the database.")
     {
         public override bool IsTransient => true;
     }

@@ -3,7 +3,10 @@ using Akka.Dispatch;
 
 namespace ActorCluster.Testing;
 
-/// <summary>Runs actors on the thread pool, as Akka does, but not while their node is frozen. Made by Akka.</summary>
+/// <summary>
+/// An Akka executor that runs actors on the thread pool, but holds them while the <see cref="Plug"/> has frozen their
+/// node. Akka creates it from <see cref="Settings"/>.
+/// </summary>
 internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
 {
@@ -13,11 +16,11 @@ internal sealed class PluggedExecutor(Config config, IDispatcherPrerequisites pr
     public override ExecutorService Produce(string id) =>
         new Service(id, Prerequisites.Settings.Setup.Get<Plug>().Value);
 
-    private sealed class Service(string id, Plug plug) : ExecutorService(id)
+    private sealed class Service(string id, Plug faults) : ExecutorService(id)
     {
         public override void Execute(IRunnable run)
         {
-            if (plug.Thawed is { IsCompleted: false } thawed)
+            if (faults.Thawed is { IsCompleted: false } thawed)
                 thawed.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(run.Run);
             else
                 ThreadPool.UnsafeQueueUserWorkItem(static work => work.Run(), run, preferLocal: false);

@@ -12,8 +12,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// Runs real nodes with rooms and presence in the test process, linked over loopback and on their own SQLite file. Timings are
-/// the same as in production.
+/// Runs real nodes with rooms and presence in the test process, linked over loopback and on their own SQLite file.
+/// Timings are the same as in production.
 /// </summary>
 /// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
@@ -26,7 +26,10 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     private readonly ConcurrentQueue<TestNode> _nodes = [];
     private readonly ConcurrentQueue<string> _notes = [];
 
-    /// <summary>What your application adds after <c>WithClusterNode</c>. It runs for each incarnation of each node.</summary>
+    /// <summary>
+    /// Adds your application's features after <c>WithClusterNode</c>. It runs for each incarnation of each node, that
+    /// is, at every start and rejoin.
+    /// </summary>
     public Action<AkkaConfigurationBuilder> With { get; init; } = _ => { };
 
     /// <summary>Adds your application's services, given the node's name.</summary>
@@ -35,7 +38,9 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     /// <summary>Changes the settings, given the node's name.</summary>
     public Action<string, ClusterOptions> Settings { get; init; } = (_, _) => { };
 
-    /// <summary>The newest 10,000 lines that nodes have logged, with what was done to them in between.</summary>
+    /// <summary>
+    /// The newest 10,000 lines that the nodes have logged, interleaved with the faults that the test has injected.
+    /// </summary>
     public IReadOnlyCollection<string> Notes => _notes;
 
     /// <summary>Path of the SQLite file.</summary>
@@ -47,22 +52,22 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     internal IEnumerable<TestNode> Nodes => _nodes;
 
-    /// <summary>Waits until all the given nodes serve together, and with no other node.</summary>
-    /// <exception cref="TimeoutException">Not within a minute.</exception>
+    /// <summary>Waits until all the given nodes are serving, as a cluster that has no other node.</summary>
+    /// <exception cref="TimeoutException">That did not happen within a minute.</exception>
     public static async Task ServeAsync(params TestNode[] nodes)
     {
-        await foreach (
-            var served in Task.WhenEach(nodes.Select(node => node.ServesWithAsync([.. nodes.Where(n => n != node)])))
-                .ConfigureAwait(false)
-        )
+        var waits = nodes.Select(node => node.ServesWithAsync([.. nodes.Where(n => n != node)]));
+        await foreach (var served in Task.WhenEach(waits).ConfigureAwait(false))
             await served.ConfigureAwait(false);
     }
 
-    /// <summary>Polls until a condition holds, and returns the value found. A poll that throws counts as not yet satisfied.</summary>
+    /// <summary>
+    /// Polls until a condition holds, and returns the value found. A poll that throws counts as not yet satisfied.
+    /// </summary>
     /// <param name="expected">A description of the condition, for the error message.</param>
     /// <param name="look">Reads the current value.</param>
     /// <param name="isSo">Tests the value.</param>
-    /// <param name="within">A minute by default.</param>
+    /// <param name="within">The timeout; one minute by default.</param>
     /// <exception cref="TimeoutException">
     /// The condition did not hold in time. The message gives the expectation and the last value.
     /// </exception>
@@ -75,26 +80,26 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(look);
         ArgumentNullException.ThrowIfNull(isSo);
-        using var limit = new CancellationTokenSource(within ?? Patience);
-        var (found, failure) = ("no answer", (Exception?)null);
-        for (; !limit.IsCancellationRequested; await Task.Delay(20).ConfigureAwait(false))
+        using var timeout = new CancellationTokenSource(within ?? Patience);
+        var found = "no answer";
+        Exception? failure = null;
+        for (; !timeout.IsCancellationRequested; await Task.Delay(20).ConfigureAwait(false))
         {
             try
             {
-                var value = await look().WaitAsync(limit.Token).ConfigureAwait(false);
+                var value = await look().WaitAsync(timeout.Token).ConfigureAwait(false);
                 if (isSo(value))
                     return value;
-                (found, failure) = (
-                    value is System.Collections.IEnumerable many and not string
-                        ? $"[{string.Join(", ", many.Cast<object>().Take(100))}]"
-                        : $"{value}",
-                    null
-                );
+                found = Describe(value);
+                failure = null;
             }
             catch (Exception cause)
             {
-                if (!limit.IsCancellationRequested)
-                    (found, failure) = ($"{cause.GetType().Name}: {cause.Message}", cause);
+                if (!timeout.IsCancellationRequested)
+                {
+                    found = $"{cause.GetType().Name}: {cause.Message}";
+                    failure = cause;
+                }
             }
         }
         throw new TimeoutException(
@@ -104,22 +109,31 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
             ),
             failure
         );
+
+        static string Describe(T value) =>
+            value is System.Collections.IEnumerable items and not string
+                ? $"[{string.Join(", ", items.Cast<object>().Take(100))}]"
+                : $"{value}";
     }
 
     /// <inheritdoc cref="UntilAsync{T}(string, Func{Task{T}}, Func{T, bool}, TimeSpan?)" />
     public static Task<T> UntilAsync<T>(string expected, Func<T> look, Func<T, bool> isSo, TimeSpan? within = null) =>
         UntilAsync<T>(expected, () => Task.FromResult(look()), isSo, within);
 
-    /// <summary>Waits until something is true.</summary>
-    /// <exception cref="TimeoutException">What was expected.</exception>
+    /// <summary>Polls until a condition is true.</summary>
+    /// <exception cref="TimeoutException">
+    /// The condition did not hold in time. The message gives the expectation.
+    /// </exception>
     public static Task UntilAsync(string expected, Func<bool> isSo, TimeSpan? within = null) =>
-        UntilAsync(expected, isSo, so => so, within);
+        UntilAsync(expected, isSo, result => result, within);
 
     /// <summary>Starts a node, without waiting for it.</summary>
     /// <param name="name">
     /// The node's name. The name of a crashed or stopped node restarts that node, without its network partitions.
     /// </param>
-    /// <param name="store">A connection string of PostgreSQL, or another file.</param>
+    /// <param name="store">
+    /// A PostgreSQL connection string or the path of a SQLite file; <see cref="Store"/> by default.
+    /// </param>
     /// <param name="port">The port for its links; a free one by default.</param>
     public TestNode Start(string name, string? store = null, int? port = null)
     {
@@ -128,11 +142,14 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
         return node;
     }
 
-    /// <summary>Starts nodes one after the other, so that the first is the oldest; returns when all serve.</summary>
+    /// <summary>
+    /// Starts nodes one after another, so that the first is the oldest. Returns when all are serving.
+    /// </summary>
     public async Task<TestNode[]> StartInOrderAsync(params string[] names)
     {
         ArgumentNullException.ThrowIfNull(names);
-        var (nodes, started) = (new List<TestNode>(), Stopwatch.StartNew());
+        var nodes = new List<TestNode>();
+        var started = Stopwatch.StartNew();
         foreach (var name in names)
         {
             nodes.Add(Start(name));
@@ -152,7 +169,7 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
 
     /// <summary>Waits until a node has logged the given text.</summary>
     public Task NotedAsync(string text) =>
-        UntilAsync($"a node says '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
+        UntilAsync($"a node logs '{text}'", () => _notes.Any(n => n.Contains(text, StringComparison.Ordinal)));
 
     /// <summary>Ends all nodes and removes their files.</summary>
     public async ValueTask DisposeAsync()
@@ -167,8 +184,12 @@ public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable
             foreach (var note in _notes)
                 output?.WriteLine(note);
         }
-        using (var own = new SqliteConnection(StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString))
-            SqliteConnection.ClearPool(own);
+        using (
+            var connection = new SqliteConnection(
+                StoreLocation.Of(new StoreOptions { Sqlite = Store }).ConnectionString
+            )
+        )
+            SqliteConnection.ClearPool(connection);
         if (Directory.Exists(Folder))
             _folder.Remove();
     }

@@ -1,9 +1,9 @@
 namespace ActorCluster.Testing;
 
-/// <summary>The temporary folders of tests.</summary>
+/// <summary>Cleans up the temporary folders of tests.</summary>
 internal static class TestFolders
 {
-    /// <summary>Removes a folder with all that it holds.</summary>
+    /// <summary>Deletes a folder and its contents.</summary>
     public static void Remove(this DirectoryInfo folder)
     {
         try
@@ -13,7 +13,8 @@ internal static class TestFolders
         catch (Exception cause)
             when (OperatingSystem.IsWindows() && cause is (IOException or UnauthorizedAccessException))
         {
-            // Windows cannot delete a file that a pooled SQLite connection or a virus scanner has open. That must not fail the test.
+            // Windows cannot delete a file that a pooled SQLite connection or a virus scanner has open. That must not
+            // fail the test.
         }
     }
 }

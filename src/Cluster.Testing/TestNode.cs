@@ -19,26 +19,29 @@ using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 namespace ActorCluster.Testing;
 
 /// <summary>
-/// A node of a <see cref="TestCluster"/> across all its incarnations. When it is downed it rejoins, as in production. Network
-/// partitions remain in effect after that.
+/// A node of a <see cref="TestCluster"/> across all its incarnations. When it is downed it rejoins, as in production.
+/// Network partitions remain in effect after that.
 /// </summary>
 public sealed class TestNode
 {
     private readonly TestCluster _cluster;
     private readonly string _store;
-    private readonly Plug _plug = new();
-    private readonly ConcurrentDictionary<TestNode, bool> _isCutFrom = [];
+    private readonly Plug _faults = new();
+    private readonly ConcurrentDictionary<TestNode, bool> _dropsTrafficTo = [];
     private volatile IHost? _host;
     private volatile ClusterNode? _node;
     private volatile ClusterNode? _started;
     private volatile ActorSystem? _system;
-    private volatile bool _isOver;
-    private volatile string? _refusal;
-    private int _lives;
+    private volatile bool _isEnding;
+    private volatile string? _startError;
+    private int _incarnations;
 
     internal TestNode(TestCluster cluster, string name, string store, int port)
     {
-        (_cluster, Name, _store, Port) = (cluster, name, store, port);
+        _cluster = cluster;
+        Name = name;
+        _store = store;
+        Port = port;
         Ended = Task.Run(() => ClusterHost.RunAsync([], Build));
     }
 
@@ -52,123 +55,137 @@ public sealed class TestNode
     public Task<int> Ended { get; }
 
     /// <summary>The number of incarnations that the node has started.</summary>
-    public int Lives => _lives;
+    public int Lives => _incarnations;
 
-    /// <summary>Whether the node is a member, reaches the database, and has started everything that your application adds.</summary>
+    /// <summary>
+    /// Whether the node is a member, reaches the database, and has started everything that your application adds.
+    /// </summary>
     public bool IsServing =>
-        !_isOver && !_plug.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
+        !_isEnding && !_faults.IsFrozen && _node is { State.State: HostState.Serving } node && node == _started;
 
-    /// <summary>The actor system of the current incarnation. All other services belong to that incarnation too.</summary>
+    /// <summary>
+    /// The actor system of the current incarnation. All other services belong to that incarnation too.
+    /// </summary>
     public ActorSystem System => Get<ActorSystem>();
 
-    /// <summary>Rooms, as programs on this node call them.</summary>
+    /// <summary>The chat rooms service of the current incarnation.</summary>
     public IChatRooms Rooms => Get<IChatRooms>();
 
     /// <summary>The controllers, as this node sees them.</summary>
     public IControllers Controllers => Get<IControllers>();
 
-    /// <summary>What <c>/cluster/status</c> would say.</summary>
+    /// <summary>The status that <c>/cluster/status</c> would return.</summary>
     public ClusterStatus Status => Get<IGatewayNode>().Status();
 
-    internal ClusterNode Features => _node ?? throw NotBegun;
+    internal ClusterNode Features => _node ?? throw NotStartedError;
 
     internal NodeState Node => Features.State;
 
-    private InvalidOperationException NotBegun => new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
+    private InvalidOperationException NotStartedError =>
+        new($"{Name} has not begun: await {nameof(ServesWithAsync)} first.");
 
     /// <summary>Returns a service of the current incarnation.</summary>
     public T Get<T>()
-        where T : notnull => (_host ?? throw NotBegun).Services.GetRequiredService<T>();
+        where T : notnull => (_host ?? throw NotStartedError).Services.GetRequiredService<T>();
 
-    /// <summary>A region, or another actor, that your program has registered.</summary>
+    /// <summary>Returns a shard region, or another actor, that your program has registered.</summary>
     public IActorRef Region<T>() => Get<IRequiredActor<T>>().ActorRef;
 
     /// <summary>Creates an Akka test probe in the current incarnation.</summary>
     public TestProbe CreateTestProbe() => new(System, new XunitAssertions());
 
-    /// <summary>Waits until the node serves, in this incarnation or a later one, together with exactly the given nodes.</summary>
-    /// <exception cref="TimeoutException">Not within a minute; says how it is.</exception>
-    /// <exception cref="InvalidOperationException">It has ended; says why.</exception>
+    /// <summary>
+    /// Waits until the node serves, in this incarnation or a later one, together with exactly the given nodes.
+    /// </summary>
+    /// <exception cref="TimeoutException">
+    /// That did not happen within a minute. The message gives the node's actual state.
+    /// </exception>
+    /// <exception cref="InvalidOperationException">The node has ended. The message gives the reason.</exception>
     public async Task ServesWithAsync(params TestNode[] others)
     {
-        var wanted = Among(others.Select(o => o.Name).Append(Name));
-        await TestCluster
-            .UntilAsync(
-                wanted,
-                () =>
-                    Ended.IsCompleted ? wanted
-                    : IsServing ? Among(Node.Nodes.Select(n => n.Name))
-                    : Get<IGatewayNode>().Readiness.Reason,
-                found => found == wanted
-            )
-            .ConfigureAwait(false);
+        var expected = DescribeMembers(others.Select(o => o.Name).Append(Name));
+        await TestCluster.UntilAsync(expected, DescribeState, found => found == expected).ConfigureAwait(false);
         if (Ended.IsCompleted)
             throw new InvalidOperationException(
-                $"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_refusal ?? _node?.State.End?.Reason}"
+                $"{Name} has ended with {await Ended.ConfigureAwait(false)}: {_startError ?? _node?.State.End?.Reason}"
             );
 
-        string Among(IEnumerable<string> names) =>
+        string DescribeState()
+        {
+            if (Ended.IsCompleted)
+                return expected; // Ends the wait, so that the reason can be reported immediately.
+            return IsServing ? DescribeMembers(Node.Nodes.Select(n => n.Name)) : Get<IGatewayNode>().Readiness.Reason;
+        }
+
+        string DescribeMembers(IEnumerable<string> names) =>
             $"{Name} serves among {string.Join(", ", names.Order(StringComparer.Ordinal))}";
     }
 
     /// <summary>Partitions this node from the given nodes: traffic in both directions is dropped from now on.</summary>
     public Task CutAsync(params TestNode[] others) =>
-        SetCutsAsync("is partitioned from", others, there: true, back: true);
+        SetPartitionsAsync("is partitioned from", others, dropOutgoing: true, dropIncoming: true);
 
     /// <summary>Drops what this node sends to the given nodes from now on. What they send still arrives.</summary>
     public Task CutOneWayAsync(params TestNode[] others) =>
-        SetCutsAsync("cannot send to", others, there: true, back: null);
-
-    /// <summary>Restores the node's links with the given nodes in both directions, or with all nodes if none are given.</summary>
-    public Task HealAsync(params TestNode[] others) =>
-        SetCutsAsync(
-            "is linked with",
-            others is [] ? [.. _cluster.Nodes.Except([this])] : others,
-            there: false,
-            back: false
-        );
-
-    /// <summary>Makes all of the node's calls to the cluster's database fail from now on. Your own connections are not affected.</summary>
-    public void CutStore() => Noted("loses the database").IsStoreCut = true;
-
-    /// <summary>Restores the node's access to the database.</summary>
-    public void HealStore() => Noted("reaches the database again").IsStoreCut = false;
+        SetPartitionsAsync("cannot send to", others, dropOutgoing: true, dropIncoming: null);
 
     /// <summary>
-    /// Pauses the node: its actors on the default dispatcher stop, its database calls wait, and its links are silent. Your own
-    /// tasks and threads continue.
+    /// Restores the node's links with the given nodes in both directions, or with all nodes if none are given.
+    /// </summary>
+    public Task HealAsync(params TestNode[] others) =>
+        SetPartitionsAsync(
+            "is linked with",
+            others is [] ? [.. _cluster.Nodes.Except([this])] : others,
+            dropOutgoing: false,
+            dropIncoming: false
+        );
+
+    /// <summary>
+    /// Makes all of the node's calls to the cluster's database fail from now on. Your own connections are not affected.
+    /// </summary>
+    public void CutStore() => RecordFault("loses the database").IsStoreCut = true;
+
+    /// <summary>Restores the node's access to the database.</summary>
+    public void HealStore() => RecordFault("reaches the database again").IsStoreCut = false;
+
+    /// <summary>
+    /// Pauses the node: its actors on the default dispatcher stop, its database calls wait, and its links are silent.
+    /// Your own tasks and threads continue.
     /// </summary>
     public Task FreezeAsync()
     {
-        Noted("is frozen").Freeze();
+        RecordFault("is frozen").Freeze();
         return ThrottleAllAsync();
     }
 
     /// <summary>Resumes a frozen node, which then discovers what has happened in the meantime.</summary>
     public Task ThawAsync()
     {
-        Noted("thaws").Thaw();
+        RecordFault("thaws").Thaw();
         return ThrottleAllAsync();
     }
 
     /// <summary>Stops the node gracefully, resuming it first if it is frozen, and returns the exit code.</summary>
     public async Task<int> StopAsync()
     {
-        if (_plug.IsFrozen)
+        if (_faults.IsFrozen)
             await ThawAsync().ConfigureAwait(false);
         return await EndAsync(() => Task.Run(Get<IHostApplicationLifetime>().StopApplication)).ConfigureAwait(false);
     }
 
-    /// <summary>Ends it as if its process were killed: its connections close, its locks are free, and it tells no other node.</summary>
+    /// <summary>
+    /// Ends the node as if its process were killed: its connections close, its locks are released, and it notifies no
+    /// other node.
+    /// </summary>
     public Task CrashAsync()
     {
-        Noted("crashes").IsStoreCut = true;
+        RecordFault("crashes").IsStoreCut = true;
         return EndAsync(async () =>
         {
             if (_node is { State: { Membership: { } membership, System: ExtendedActorSystem system } } node)
             {
                 if (node.Controllers.Host is { } controllers)
-                    await controllers.DisposeAsync().ConfigureAwait(false); // Work ends with its process.
+                    await controllers.DisposeAsync().ConfigureAwait(false); // A crash would end their work too.
                 await membership.Table.DisposeAsync().ConfigureAwait(false);
                 system.Abort();
                 await system.WhenTerminated.ConfigureAwait(false);
@@ -182,87 +199,98 @@ public sealed class TestNode
 
     private async Task<int> EndAsync(Func<Task> end)
     {
-        _isOver = true;
-        _plug.Thaw();
-        IHost? told = null;
-        // An incarnation that is still being built is told once it exists.
+        _isEnding = true;
+        _faults.Thaw();
+        IHost? endedHost = null;
+        // An incarnation that is still being built is ended as soon as its host exists.
         await TestCluster
             .UntilAsync<bool>(
                 $"{Name} ends",
                 async () =>
                 {
-                    if (Ended.IsCompleted || told == _host)
+                    if (Ended.IsCompleted || endedHost == _host)
                         return Ended.IsCompleted;
-                    told = _host;
+                    endedHost = _host;
                     await end().ConfigureAwait(false);
                     return false;
                 },
-                has => has
+                hasEnded => hasEnded
             )
             .ConfigureAwait(false);
         return await Ended.ConfigureAwait(false);
     }
 
-    private Plug Noted(string what)
+    /// <summary>Records a fault injection in the cluster's notes, and returns the switches to apply it.</summary>
+    private Plug RecordFault(string description)
     {
-        _cluster.Note($"-- {Name} {what}");
-        return _plug;
+        _cluster.Note($"-- {Name} {description}");
+        return _faults;
     }
 
-    private Task SetCutsAsync(string what, TestNode[] others, bool there, bool? back)
+    /// <summary>
+    /// Sets whether traffic to and from the other nodes is dropped. A null value leaves that direction unchanged.
+    /// </summary>
+    private Task SetPartitionsAsync(string description, TestNode[] others, bool dropOutgoing, bool? dropIncoming)
     {
-        if (there && (others is [] || others.Contains(this)))
+        if (dropOutgoing && (others is [] || others.Contains(this)))
             throw new ArgumentException($"Name the other nodes from which to partition {Name}.", nameof(others));
-        Noted($"{what} {string.Join<TestNode>(", ", others)}");
+        RecordFault($"{description} {string.Join<TestNode>(", ", others)}");
         foreach (var other in others)
-            (_isCutFrom[other], other._isCutFrom[this]) = (there, back ?? other._isCutFrom.GetValueOrDefault(this));
+        {
+            _dropsTrafficTo[other] = dropOutgoing;
+            other._dropsTrafficTo[this] = dropIncoming ?? other._dropsTrafficTo.GetValueOrDefault(this);
+        }
         return ThrottleAllAsync();
     }
 
-    /// <summary>At once, as a cable does.</summary>
+    /// <summary>Applies the partitions on all nodes concurrently, as a broken cable would.</summary>
     private Task ThrottleAllAsync() => Task.WhenAll(_cluster.Nodes.Select(node => node.ThrottleAsync()));
 
     private async Task ThrottleAsync()
     {
         if (_system is not ExtendedActorSystem { Provider: IRemoteActorRefProvider remote } system)
             return;
-        var set = Task.WhenAll(
+        var applied = Task.WhenAll(
             _cluster
-                .Nodes.Where(peer => peer != this && !peer._isOver)
+                .Nodes.Where(peer => peer != this && !peer._isEnding)
                 .Select(async peer =>
                 {
                     var address = new Address("akka", system.Name, "127.0.0.1", peer.Port);
-                    var (sends, receives) = (Reaches(peer), peer.Reaches(this));
-                    // Links that are made later go by the last order alone.
+                    var sends = Reaches(peer);
+                    var receives = peer.Reaches(this);
+                    // Links that are opened later use only the last command, so the blackhole must come last.
                     if (sends || receives)
                         await remote
                             .Transport.ManagementCommand(
-                                new SetThrottle(address, Way(sends, receives), Unthrottled.Instance)
+                                new SetThrottle(address, ToDirection(sends, receives), Unthrottled.Instance)
                             )
                             .ConfigureAwait(false);
                     if (!sends || !receives)
                         await remote
                             .Transport.ManagementCommand(
-                                new SetThrottle(address, Way(!sends, !receives), Blackhole.Instance)
+                                new SetThrottle(address, ToDirection(!sends, !receives), Blackhole.Instance)
                             )
                             .ConfigureAwait(false);
                 })
         );
-        // The next incarnation sets them at its start.
-        await Task.WhenAny(set, system.WhenTerminated).ConfigureAwait(false);
+        // If the system terminates first, the next incarnation applies the partitions at its start.
+        await Task.WhenAny(applied, system.WhenTerminated).ConfigureAwait(false);
 
-        static Direction Way(bool send, bool receive) =>
-            send && receive ? Direction.Both
-            : send ? Direction.Send
-            : Direction.Receive;
+        static Direction ToDirection(bool send, bool receive) =>
+            (send, receive) switch
+            {
+                (true, true) => Direction.Both,
+                (true, false) => Direction.Send,
+                _ => Direction.Receive,
+            };
     }
 
     private bool Reaches(TestNode peer) =>
-        !_plug.IsFrozen && !peer._plug.IsFrozen && !_isCutFrom.GetValueOrDefault(peer);
+        !_faults.IsFrozen && !peer._faults.IsFrozen && !_dropsTrafficTo.GetValueOrDefault(peer);
 
     private IHost Build(string[] args)
     {
-        if (_isOver)
+        if (_isEnding)
             throw new ClusterStartException($"{Name} cannot start another incarnation in this test.");
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(new NodeNotes(Name, _cluster.Note));
@@ -274,23 +302,25 @@ public sealed class TestNode
                 (system, _) =>
                 {
                     _system = system;
-                    // Others keep their cuts by port.
-                    return _cluster.Nodes.Any(before => before != this && before.Port == Port)
+                    // The other nodes keep their partitions by port, so they must be updated if a port is reused.
+                    return _cluster.Nodes.Any(earlier => earlier != this && earlier.Port == Port)
                         ? ThrottleAllAsync()
                         : ThrottleAsync();
                 }
             );
             try
             {
-                akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), Set).WithPresence().WithChatRooms();
+                akka.WithClusterNode(builder.Configuration.GetSection("Cluster"), ConfigureOptions)
+                    .WithPresence()
+                    .WithChatRooms();
             }
-            catch (ClusterStartException refused)
+            catch (ClusterStartException error)
             {
-                _refusal = refused.Message;
+                _startError = error.Message;
                 throw;
             }
             _cluster.With(akka);
-            akka.AddSetup(_plug)
+            akka.AddSetup(_faults)
                 .AddHocon(
                     PluggedExecutor.Settings
                         + "\nakka { stdout-loglevel = OFF, remote.dot-netty.tcp.applied-adapters = [trttl] }",
@@ -304,21 +334,20 @@ public sealed class TestNode
         });
         _host = builder.Build();
         Get<IHostApplicationLifetime>().ApplicationStarted.Register(() => _started = _node);
-        Interlocked.Increment(ref _lives);
+        Interlocked.Increment(ref _incarnations);
         return _host;
     }
 
-    private void Set(ClusterOptions options)
+    private void ConfigureOptions(ClusterOptions options)
     {
-        (options.Secret, options.Data) = ("only for tests", Path.Combine(_cluster.Folder, Name));
+        options.Secret = "only for tests";
+        options.Data = Path.Combine(_cluster.Folder, Name);
         options.Store = _store.Contains("Host=", StringComparison.OrdinalIgnoreCase)
             ? new() { Postgres = _store }
             : new() { Sqlite = _store };
         _cluster.Settings(Name, options);
-        (options.Node.Name, options.Node.Link, options.Store.Reach) = (
-            Name,
-            $"127.0.0.1:{Port}",
-            _plug.ReachStoreAsync
-        );
+        options.Node.Name = Name;
+        options.Node.Link = $"127.0.0.1:{Port}";
+        options.Store.Reach = _faults.ReachStoreAsync;
     }
 }

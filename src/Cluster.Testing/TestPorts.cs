@@ -3,10 +3,14 @@ using System.Net.Sockets;
 
 namespace ActorCluster.Testing;
 
-/// <summary>Ports for servers that cannot bind port 0, because others must know the port first or it must outlast a restart. Thread-safe.</summary>
+/// <summary>
+/// Allocates ports for servers that cannot bind port 0, because others must know the port in advance or it must survive
+/// a restart. Thread-safe.
+/// </summary>
 /// <remarks>
-/// A port that the system chose and that was then released may go to any socket, an outgoing one too. These ports lie below those that Linux,
-/// macOS and Windows choose. Each process owns a block of them for as long as it lives, by holding the block's first port for UDP.
+/// A port that the operating system chose and that was then released can be given to any socket, including an outgoing
+/// one. These ports are below the ephemeral ranges of Linux, macOS and Windows. Each process reserves a block of them
+/// for its lifetime, by binding the block's first port for UDP.
 /// </remarks>
 internal static class TestPorts
 {
@@ -17,7 +21,9 @@ internal static class TestPorts
     private static readonly Lazy<UdpClient> s_block = new(ReserveBlock);
     private static int s_taken;
 
-    /// <summary>A port on which nobody listens. It is not returned again before the rest of the block.</summary>
+    /// <summary>
+    /// Returns a free port. The same port is not returned again until the rest of the block has been used.
+    /// </summary>
     /// <exception cref="InvalidOperationException">No port is free.</exception>
     public static int Next()
     {
@@ -53,7 +59,10 @@ internal static class TestPorts
         );
     }
 
-    /// <remarks>It binds without listening, so that a node which dials this port is never answered by the probe.</remarks>
+    /// <summary>
+    /// Returns whether the port can be bound. The probe does not listen, so it never accepts a connection from a node
+    /// that dials this port.
+    /// </summary>
     private static bool IsFree(int port)
     {
         using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

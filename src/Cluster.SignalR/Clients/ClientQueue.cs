@@ -6,24 +6,28 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>The messages that wait for one client of this node, so that no sender waits for it. Thread-safe.</summary>
+/// <summary>
+/// The outgoing message queue of one client of this node. It keeps a slow client from blocking senders. Thread-safe.
+/// </summary>
 internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider time) : IFlushable
 {
     private const int BatchBytes = 16 * 1024;
-    private const int KeptEntries = 256;
+    private const int RetainedCapacity = 256;
 
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan s_closeWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_backpressureTimeout = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_closeTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private readonly Queue<Payload> _queue = [];
 
-    // Stateful reconnect counts each write as one message, so those of such a client cannot be joined.
+    // Stateful reconnect counts each write as one message, so messages to such a client cannot be batched.
 #pragma warning disable CA2252 // The feature is marked as a preview, and only its presence is used.
-    private readonly bool _joinsMessages = connection.Features.Get<IStatefulReconnectFeature>() is null;
+    private readonly bool _canBatch = connection.Features.Get<IStatefulReconnectFeature>() is null;
 #pragma warning restore CA2252
 
     private Waiters? _waiters;
+
+    // Running totals in bytes: added to the queue, taken from it for writing, and completely written.
     private long _queued;
     private long _taken;
     private long _written;
@@ -37,10 +41,11 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
 
     public string ProtocolName { get; } = connection.Protocol.Name;
 
-    /// <summary>The bytes that wait behind those being written.</summary>
+    /// <summary>The number of queued bytes, without those that are being written.</summary>
     public long Backlog => Volatile.Read(ref _queued) - Volatile.Read(ref _taken);
 
-    /// <returns>True if the caller must see to it that <see cref="Flush"/> is called.</returns>
+    /// <summary>Queues a message.</summary>
+    /// <returns>True if the caller must arrange for <see cref="Flush"/> to be called.</returns>
     public bool Add(Payload message)
     {
         lock (_lock)
@@ -53,7 +58,10 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         }
     }
 
-    /// <summary>Begins to write on this thread. Completes when all that was added is written, or the connection has ended.</summary>
+    /// <summary>
+    /// Starts writing on this thread. Completes when all messages added so far are written, or the connection has
+    /// ended.
+    /// </summary>
     public Task FlushAsync()
     {
         Flush();
@@ -61,7 +69,10 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             return _written >= _queued ? Task.CompletedTask : (_waiters ??= new()).Add(_queued, TimeSpan.MaxValue);
     }
 
-    /// <summary>Like <see cref="FlushAsync"/>, but a client that takes too long is not waited for again until it has caught up.</summary>
+    /// <summary>
+    /// Flushes and waits, to apply backpressure to the sender. After a client has exceeded the timeout once, senders do
+    /// not wait for it again until it has caught up.
+    /// </summary>
     public async ValueTask KeepPaceAsync()
     {
         if (_isLagging)
@@ -70,7 +81,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             return;
         }
         var written = FlushAsync();
-        await written.WaitAsync(s_patience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await written.WaitAsync(s_backpressureTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (written.IsCompleted)
             return;
         lock (_lock)
@@ -89,7 +100,7 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         _ = WriteAllAsync();
     }
 
-    /// <summary>Drops what has not been written.</summary>
+    /// <summary>Drops the messages that have not been written.</summary>
     public void Clear()
     {
         lock (_lock)
@@ -100,13 +111,17 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
         }
     }
 
-    /// <summary>Writes what is queued and then the reason. A client that does not take them in time loses its transport.</summary>
+    /// <summary>
+    /// Writes the queued messages and a close message with the reason, and closes the connection. If the client does
+    /// not read them in time, its transport is aborted.
+    /// </summary>
     public async Task CloseAsync(string? reason, bool allowReconnect)
     {
-        var told = TellAsync();
-        await told.WaitAsync(s_closeWithin)
+        var closeSent = SendCloseAsync();
+        await closeSent
+            .WaitAsync(s_closeTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        if (!told.IsCompletedSuccessfully)
+        if (!closeSent.IsCompletedSuccessfully)
             connection.Features.Get<IConnectionLifetimeFeature>()?.Abort();
         // After an abort, SignalR adds a close message of its own that forbids reconnecting.
         if (allowReconnect && connection.Features.Get<IConnectionLifetimeNotificationFeature>() is { } lifetime)
@@ -115,9 +130,10 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             connection.Abort();
         Clear();
 
-        async Task TellAsync()
+        async Task SendCloseAsync()
         {
-            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding); // The caller holds the gate.
+            // Yield first, because the caller holds NodeContext.Gate.
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             await FlushAsync().ConfigureAwait(false);
             await connection.WriteAsync(new CloseMessage(reason, allowReconnect)).ConfigureAwait(false);
         }
@@ -133,14 +149,17 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             }
             catch (Exception)
             {
-                connection.Abort(); // The stream has a hole. SignalR handles the failures of its own writes in the same way.
+                // The client has missed a message. SignalR handles the failures of its own writes in the same way.
+                connection.Abort();
             }
             if (rented is not null)
                 ArrayPool<byte>.Shared.Return(rented);
         }
     }
 
-    /// <summary>Also notes that the batch before is written.</summary>
+    /// <summary>
+    /// Records that the previous batch is written, and returns the next one, or null if the queue is empty.
+    /// </summary>
     /// <param name="rented">The batch's buffer, if it is from the pool.</param>
     private SerializedHubMessage? TakeBatch(out byte[]? rented)
     {
@@ -153,13 +172,13 @@ internal sealed class ClientQueue(HubConnectionContext connection, TimeProvider 
             {
                 _isWriting = false;
                 _isLagging = false;
-                if (_queue.EnsureCapacity(0) > KeptEntries)
+                if (_queue.EnsureCapacity(0) > RetainedCapacity)
                     _queue.TrimExcess(); // .NET 8 has no Queue.Capacity.
                 return null;
             }
             var bytes = first.Bytes.Length;
             _taken += bytes;
-            if (!_joinsMessages || !NextFits(bytes))
+            if (!_canBatch || !NextFits(bytes))
                 return first.Message;
 
             rented = ArrayPool<byte>.Shared.Rent(BatchBytes);

@@ -1,16 +1,23 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>What a sender has to do for this node's clients, once its message is queued and it has left the gate.</summary>
-/// <param name="caller">The client whose hub method sends, if any.</param>
+/// <summary>
+/// Collects the flushes and waits that a sender performs for this node's clients, after it has queued its message and
+/// released <see cref="NodeContext.Gate"/>.
+/// </summary>
+/// <param name="caller">The queue of the client whose hub method is sending, or null.</param>
 internal sealed class Delivery(ClientQueue? caller)
 {
-    private const int PacedAboveBytes = 64 * 1024;
+    private const int BackpressureThresholdBytes = 64 * 1024;
 
-    private List<ClientQueue>? _due;
+    private List<ClientQueue>? _toFlush;
     private ClientQueue? _fastest;
     private bool _isForCaller;
 
-    /// <returns>True if the sender flushes this queue: its caller's always, and on a quiet node all.</returns>
+    /// <summary>Registers a recipient's queue.</summary>
+    /// <returns>
+    /// True if the sender will flush this queue. It always flushes the calling client's queue, and on a quiet node all
+    /// queues.
+    /// </returns>
     public bool Takes(ClientQueue queue, bool isQuiet)
     {
         if (_fastest is null || queue.Backlog < _fastest.Backlog)
@@ -18,19 +25,22 @@ internal sealed class Delivery(ClientQueue? caller)
         if (queue == caller)
             return _isForCaller = true;
         if (isQuiet)
-            (_due ??= []).Add(queue);
+            (_toFlush ??= []).Add(queue);
         return isQuiet;
     }
 
-    /// <param name="isLocalOnly">No other node has a recipient, so waiting for the fastest one here delays nobody.</param>
+    /// <summary>Flushes the collected queues, and applies backpressure to the sender.</summary>
+    /// <param name="isLocalOnly">
+    /// Whether all recipients are on this node, so that waiting for the fastest of them delays no other recipient.
+    /// </param>
     public async ValueTask CompleteAsync(bool isLocalOnly)
     {
-        _due?.ForEach(queue => queue.Flush());
-        // Otherwise the result of the hub method would overtake the message.
+        _toFlush?.ForEach(queue => queue.Flush());
+        // Without this wait, the result of the hub method would overtake the message.
         if (_isForCaller)
             await caller!.KeepPaceAsync().ConfigureAwait(false);
-        // Otherwise a loop of sends would outrun all of its recipients, and they would be closed.
-        else if (isLocalOnly && _fastest is { Backlog: > PacedAboveBytes })
+        // Without this wait, a loop of sends would outrun all its recipients, and they would be closed as too slow.
+        else if (isLocalOnly && _fastest is { Backlog: > BackpressureThresholdBytes })
             await _fastest.KeepPaceAsync().ConfigureAwait(false);
     }
 }

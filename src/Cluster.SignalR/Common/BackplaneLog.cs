@@ -2,18 +2,20 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.SignalR;
 
+/// <summary>The log messages of the SignalR backplane.</summary>
 internal static partial class BackplaneLog
 {
     [LoggerMessage(4001, LogLevel.Information, "The SignalR backplane is ready, with {Count} other nodes.")]
     public static partial void Ready(this ILogger log, int count);
 
-    [LoggerMessage(4002, LogLevel.Information, "Node {Node} is gone, and so are its {Count} SignalR connections.")]
+    [LoggerMessage(4002, LogLevel.Information, "Node {Node} was removed, with its {Count} SignalR connections.")]
     public static partial void NodeRemoved(this ILogger log, string node, int count);
 
     [LoggerMessage(
         4003,
         LogLevel.Warning,
-        "Node {Node} does not answer, and its backlog has exceeded MaxNodeBacklogBytes. Messages to its clients are dropped. "
+        "Node {Node} does not answer, and its backlog has exceeded MaxNodeBacklogBytes. "
+            + "Messages to its clients are dropped. "
             + "It will close those clients when it is reachable again."
     )]
     public static partial void BacklogDropped(this ILogger log, string node);

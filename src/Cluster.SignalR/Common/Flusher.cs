@@ -1,15 +1,17 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>Something that has gathered output.</summary>
+/// <summary>An object that buffers output.</summary>
 internal interface IFlushable
 {
-    /// <summary>Writes as much as it can without waiting.</summary>
+    /// <summary>Writes as much buffered output as possible without blocking.</summary>
     void Flush();
 }
 
-/// <summary>Writes gathered output on the thread pool, one pass at a time. Thread-safe.</summary>
-/// <remarks>A pass queues behind all other work, so an idle node writes at once, and a busy node writes batches.</remarks>
-/// <param name="delay">How much longer the next pass should let output gather.</param>
+/// <summary>Flushes buffered output on the thread pool, one pass at a time. Thread-safe.</summary>
+/// <remarks>
+/// A pass is queued after all other pending work, so an idle node writes immediately, and a busy node writes batches.
+/// </remarks>
+/// <param name="delay">Returns the additional time to collect output before the next pass.</param>
 internal sealed class Flusher(Func<TimeSpan> delay) : IThreadPoolWorkItem
 {
     private readonly Lock _lock = new();

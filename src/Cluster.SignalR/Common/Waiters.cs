@@ -1,6 +1,8 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>Callers that wait until a stream has got to a position, or until a deadline. Not thread-safe.</summary>
+/// <summary>
+/// A queue of tasks that each complete when a stream reaches a position, or when a deadline passes. Not thread-safe.
+/// </summary>
 /// <remarks>Neither positions nor deadlines may decrease from one caller to the next.</remarks>
 internal sealed class Waiters
 {
@@ -15,6 +17,7 @@ internal sealed class Waiters
         return done.Task;
     }
 
+    /// <summary>Completes the tasks whose position has been reached or whose deadline has passed.</summary>
     public void Release(long position, TimeSpan now = default)
     {
         while (_waiting.TryPeek(out var first) && (first.Position <= position || first.Deadline <= now))

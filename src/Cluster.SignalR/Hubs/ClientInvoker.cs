@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Asks a client for a result. It throws the exceptions of SignalR's own lifetime managers, which applications rely on.</summary>
+/// <summary>
+/// Invokes a method on a client of any node and waits for its result. It throws the same exceptions as SignalR's own
+/// lifetime managers, because applications rely on them.
+/// </summary>
 internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer serializer)
 {
     public async Task<T> InvokeAsync<T>(string connectionId, string method, object?[] args, CancellationToken cancel)
@@ -15,11 +18,10 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
             local = backplane.Local.Table[hub].Find(connectionId);
         try
         {
-            var completion = await (
-                local is null ? AskRemote(connectionId, call, typeof(T)) : AskLocalAsync(local, call, typeof(T))
-            )
-                .WaitAsync(cancel)
-                .ConfigureAwait(false);
+            var pending = local is null
+                ? InvokeRemoteAsync(connectionId, call, typeof(T))
+                : InvokeLocalAsync(local, call, typeof(T));
+            var completion = await pending.WaitAsync(cancel).ConfigureAwait(false);
             return completion.HasResult ? (T)completion.Result! : throw new HubException(completion.Error);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
@@ -33,31 +35,31 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
         }
     }
 
-    private async Task<CompletionMessage> AskLocalAsync(Connection connection, InvocationMessage call, Type type)
+    private async Task<CompletionMessage> InvokeLocalAsync(Connection connection, InvocationMessage call, Type type)
     {
         var payload = HubSerializer.Serialize(call, connection.Queue!.Protocol);
-        var answer = new TaskCompletionSource<CompletionMessage?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var result = new TaskCompletionSource<CompletionMessage?>(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (backplane.Node.Gate)
         {
             if (backplane.Local.Table[hub].Find(connection.Id) is null)
             {
-                answer.SetResult(null);
+                result.SetResult(null);
             }
             else
             {
                 backplane.Local.Results.Add(
                     call.InvocationId!,
-                    new PendingResult(connection, type, Caller: null, answer.SetResult)
+                    new PendingResult(connection, type, Caller: null, result.SetResult)
                 );
                 backplane.Local.Enqueue(connection, payload);
             }
         }
         connection.Queue.Flush();
-        return await answer.Task.ConfigureAwait(false)
+        return await result.Task.ConfigureAwait(false)
             ?? throw new IOException($"Connection '{connection.Id}' disconnected.");
     }
 
-    private Task<CompletionMessage> AskRemote(string connectionId, InvocationMessage call, Type type)
+    private Task<CompletionMessage> InvokeRemoteAsync(string connectionId, InvocationMessage call, Type type)
     {
         var invoke = new Notice.Invoke(call.InvocationId!, hub, connectionId, serializer.Serialize(call));
         lock (backplane.Node.Gate)
@@ -65,10 +67,10 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
             var owner = backplane.Mesh.OwnerOf(hub, connectionId)
                 ?? throw new IOException($"Connection '{connectionId}' does not exist.");
             backplane.Mesh.ExpectRoom(owner, backplane.Node.Now);
-            return CompletionOfAsync(backplane.Calls.CallAsync(owner, invoke.Call, invoke), owner.Name);
+            return ToCompletionAsync(backplane.Calls.CallAsync(owner, invoke.Call, invoke), owner.Name);
         }
 
-        async Task<CompletionMessage> CompletionOfAsync(Task<Notice.Reply?> reply, string node) =>
+        async Task<CompletionMessage> ToCompletionAsync(Task<Notice.Reply?> reply, string node) =>
             await reply.ConfigureAwait(false) switch
             {
                 null => throw new IOException($"Connection '{connectionId}' disconnected: its node {node} is gone."),
@@ -92,7 +94,7 @@ internal sealed class ClientInvoker(Backplane backplane, long hub, HubSerializer
         }
         catch (Exception failure)
         {
-            cause = failure; // Each protocol has exceptions of its own.
+            cause = failure; // Each hub protocol throws its own exception types.
         }
         throw new HubException($"Client result wasn't deserializable to {type.Name}.", cause);
     }

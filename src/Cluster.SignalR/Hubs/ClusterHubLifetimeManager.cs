@@ -5,11 +5,16 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>What SignalR calls for one hub.</summary>
+/// <summary>
+/// The <see cref="HubLifetimeManager{THub}"/> that routes one hub's messages and group changes through the cluster's
+/// <see cref="Backplane"/>.
+/// </summary>
 internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
     where THub : Hub
 {
     private readonly long _hub = HubKey<THub>.Value;
+
+    // The connection whose hub method is running in the current asynchronous flow.
     private readonly AsyncLocal<Connection> _caller = new();
     private readonly Backplane _backplane;
     private readonly HubSerializer _serializer;
@@ -36,7 +41,10 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
 
     private LocalClients Local => _backplane.Local;
 
-    /// <summary>Not async, so that the caller stays set in the flow in which SignalR goes on to run the connection's hub methods.</summary>
+    /// <summary>
+    /// Registers a connection. The method must not be async, so that <c>_caller</c> stays set in the flow in which
+    /// SignalR then runs the connection's hub methods.
+    /// </summary>
     public override Task OnConnectedAsync(HubConnectionContext connection)
     {
         var queue = new ClientQueue(connection, _backplane.Node.Time);
@@ -76,7 +84,7 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         CancellationToken cancellationToken = default
     ) =>
         SendAsync(
-            new(_hub, TargetKind.All, []) { Except = SetOf(excludedConnectionIds) },
+            new(_hub, TargetKind.All, []) { Except = ToSet(excludedConnectionIds) },
             methodName,
             args,
             cancellationToken
@@ -87,7 +95,7 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         string methodName,
         object?[] args,
         CancellationToken cancellationToken = default
-    ) => SendAsync(GroupOf(groupName), methodName, args, cancellationToken);
+    ) => SendAsync(GroupTarget(groupName), methodName, args, cancellationToken);
 
     public override Task SendGroupExceptAsync(
         string groupName,
@@ -97,9 +105,9 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         CancellationToken cancellationToken = default
     ) =>
         SendAsync(
-            GroupOf(groupName) with
+            GroupTarget(groupName) with
             {
-                Except = SetOf(excludedConnectionIds),
+                Except = ToSet(excludedConnectionIds),
             },
             methodName,
             args,
@@ -125,16 +133,19 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         string methodName,
         object?[] args,
         CancellationToken cancellationToken = default
-    ) => SendAsync(new(_hub, TargetKind.Users, [.. SetOf(userIds)]), methodName, args, cancellationToken);
+    ) => SendAsync(new(_hub, TargetKind.Users, [.. ToSet(userIds)]), methodName, args, cancellationToken);
 
     public override Task SendConnectionsAsync(
         IReadOnlyList<string> connectionIds,
         string methodName,
         object?[] args,
         CancellationToken cancellationToken = default
-    ) => SendAsync(new(_hub, TargetKind.Connections, [.. SetOf(connectionIds)]), methodName, args, cancellationToken);
+    ) => SendAsync(new(_hub, TargetKind.Connections, [.. ToSet(connectionIds)]), methodName, args, cancellationToken);
 
-    /// <summary>As without a backplane, a sender waits for a single client of this node. Blazor Server sends all its output this way.</summary>
+    /// <summary>
+    /// Sends to one connection. If it is on this node, the sender waits for the write, as it does without a backplane.
+    /// Blazor Server sends all its output this way.
+    /// </summary>
     public override Task SendConnectionAsync(
         string connectionId,
         string methodName,
@@ -170,7 +181,10 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         PendingResult? pending;
         lock (Gate)
         {
-            if (Local.Results.Find(result.InvocationId!) is { Connection.Id: var asked } && asked != connectionId)
+            if (
+                Local.Results.Find(result.InvocationId!) is { Connection.Id: var invokedId }
+                && invokedId != connectionId
+            )
                 throw new InvalidOperationException(
                     $"Connection ID '{connectionId}' is not valid for invocation ID '{result.InvocationId}'."
                 );
@@ -187,16 +201,19 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         return type is not null;
     }
 
-    /// <summary>SignalR may abort a connection on two threads, and then runs <c>OnDisconnectedAsync</c> before the abort's callbacks have ended.</summary>
+    /// <summary>
+    /// Removes the calling connection if it was aborted. SignalR may abort a connection on two threads, and then runs
+    /// <c>OnDisconnectedAsync</c> before the abort's callbacks have finished.
+    /// </summary>
     public void RemoveCallerIfAborted()
     {
         if (_caller.Value is { Queue.IsAborted: true } ended)
             Remove(ended);
     }
 
-    private static HashSet<string> SetOf(IReadOnlyList<string> names) => [.. names.OfType<string>()];
+    private static HashSet<string> ToSet(IReadOnlyList<string> names) => [.. names.OfType<string>()];
 
-    private Target GroupOf(string groupName) =>
+    private Target GroupTarget(string groupName) =>
         new(_hub, TargetKind.Groups, [groupName ?? throw new ArgumentNullException(nameof(groupName))]);
 
     private Connection? FindLocal(string id)
@@ -213,7 +230,8 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
             published = _backplane.IsLeaving
                 ? throw new InvalidOperationException(Readiness.Stopped)
                 : Local.AddAsync(connection);
-        // SignalR aborts a connection before the hub's OnDisconnectedAsync, which thus finds it gone from the directory.
+        // SignalR aborts a connection before it calls the hub's OnDisconnectedAsync, so that method no longer finds the
+        // connection in the directory.
         aborted.UnsafeRegister(_ => Remove(connection), null);
         await published.ConfigureAwait(false);
     }
@@ -232,16 +250,16 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
     {
         var message = new Notice.Send(target, _serializer.Serialize(new InvocationMessage(method, args)));
         await _backplane.Readiness.WaitAsync(cancel).ConfigureAwait(false);
-        var here = new Delivery(_caller.Value?.Queue);
-        Task? elsewhere;
+        var localDelivery = new Delivery(_caller.Value?.Queue);
+        Task? remoteSend;
         lock (Gate)
         {
-            elsewhere = _backplane.Mesh.Send(message);
-            Local.Deliver(message, here);
+            remoteSend = _backplane.Mesh.Send(message);
+            Local.Deliver(message, localDelivery);
         }
-        await here.CompleteAsync(isLocalOnly: elsewhere is null).ConfigureAwait(false);
-        if (elsewhere is not null)
-            await elsewhere.WaitAsync(cancel).ConfigureAwait(false);
+        await localDelivery.CompleteAsync(isLocalOnly: remoteSend is null).ConfigureAwait(false);
+        if (remoteSend is not null)
+            await remoteSend.WaitAsync(cancel).ConfigureAwait(false);
     }
 
     private async Task SetGroupAsync(string connectionId, string groupName, bool isMember, CancellationToken cancel)
@@ -252,8 +270,8 @@ internal sealed class ClusterHubLifetimeManager<THub> : HubLifetimeManager<THub>
         Task done;
         lock (Gate)
         {
-            done = Local.Table[_hub].Find(connectionId) is { } own
-                ? Local.SetGroupAsync(own, groupName, isMember)
+            done = Local.Table[_hub].Find(connectionId) is { } local
+                ? Local.SetGroupAsync(local, groupName, isMember)
                 : _backplane.Calls.CallOwnersAsync(Target.Connection(_hub, connectionId), call => new Notice.SetGroup(
                     call,
                     _hub,

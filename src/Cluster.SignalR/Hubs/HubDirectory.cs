@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace ActorCluster.SignalR;
 
-/// <inheritdoc />
+/// <summary>
+/// Implements <see cref="IHubDirectory{THub}"/> with this node's own connections and its copies of the other nodes'
+/// connections.
+/// </summary>
 internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager<THub> manager) : IHubDirectory<THub>
     where THub : Hub
 {
@@ -17,7 +20,7 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         string? group = null,
         CancellationToken cancel = default
     ) =>
-        (await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).ConvertAll(connection =>
+        (await ReadAsync(() => CopyConnections(group), cancel).ConfigureAwait(false)).ConvertAll(connection =>
             connection.Describe()
         );
 
@@ -25,10 +28,13 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         ReadAsync(() => Tables.Sum(table => table.In(group).Count), cancel);
 
     public async Task<IReadOnlyList<string>> UsersAsync(string? group = null, CancellationToken cancel = default) =>
-        [.. UsersOf(await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).Order(StringComparer.Ordinal)];
+        [
+            .. DistinctUsers(await ReadAsync(() => CopyConnections(group), cancel).ConfigureAwait(false))
+                .Order(StringComparer.Ordinal),
+        ];
 
     public async Task<int> CountUsersAsync(string? group = null, CancellationToken cancel = default) =>
-        UsersOf(await ReadAsync(() => In(group), cancel).ConfigureAwait(false)).Count();
+        DistinctUsers(await ReadAsync(() => CopyConnections(group), cancel).ConfigureAwait(false)).Count();
 
     public Task<bool> IsOnlineAsync(string userId, CancellationToken cancel = default)
     {
@@ -68,15 +74,18 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         return CloseAsync(new Target(_hub, TargetKind.Users, [userId]), reason, cancel);
     }
 
-    private static IEnumerable<string> UsersOf(List<Connection> connections) =>
+    private static IEnumerable<string> DistinctUsers(List<Connection> connections) =>
         connections.Select(connection => connection.User).OfType<string>().Distinct();
 
-    /// <summary>A copy, so that the rest of a query does not hold the gate.</summary>
-    private List<Connection> In(string? group) => [.. Tables.SelectMany(table => table.In(group))];
+    /// <summary>
+    /// Copies the connections of a group, or of the whole hub for null, so that the rest of a query runs without the
+    /// lock.
+    /// </summary>
+    private List<Connection> CopyConnections(string? group) => [.. Tables.SelectMany(table => table.In(group))];
 
     private (List<Connection> Present, Channel<HubChange> Changes) BeginWatch(string? group) =>
         backplane.Readiness.IsReady
-            ? (In(group), backplane.Watchers.Add(_hub, group))
+            ? (CopyConnections(group), backplane.Watchers.Add(_hub, group))
             : throw new IOException(Readiness.Stopped);
 
     private async Task<T> ReadAsync<T>(Func<T> read, CancellationToken cancel)
@@ -93,8 +102,8 @@ internal sealed class HubDirectory<THub>(Backplane backplane, HubLifetimeManager
         Task closed;
         lock (backplane.Node.Gate)
         {
-            var elsewhere = backplane.Calls.CallOwnersAsync(target, call => new Notice.Close(call, target, reason));
-            closed = Task.WhenAll(elsewhere, backplane.Local.CloseAsync(target, reason));
+            var remoteClose = backplane.Calls.CallOwnersAsync(target, call => new Notice.Close(call, target, reason));
+            closed = Task.WhenAll(remoteClose, backplane.Local.CloseAsync(target, reason));
         }
         await closed.WaitAsync(cancel).ConfigureAwait(false);
     }

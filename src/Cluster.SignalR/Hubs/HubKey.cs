@@ -4,7 +4,9 @@ using System.Text;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Names a hub between nodes, by a hash of its class's namespace and name.</summary>
+/// <summary>
+/// The key that identifies a hub between nodes. It is a hash of the namespace and name of the hub's class.
+/// </summary>
 internal static class HubKey<THub>
 {
     public static readonly long Value = BinaryPrimitives.ReadInt64LittleEndian(

@@ -7,8 +7,9 @@ using Microsoft.Extensions.Options;
 namespace ActorCluster.SignalR;
 
 /// <summary>
-/// Holds a client's handshake back until this node has joined. SignalR answers the handshake before it asks the lifetime manager, so the
-/// client would believe that it is connected, and miss all that is sent until then. A hub with another lifetime manager does not wait.
+/// Delays a client's handshake until this node has joined the cluster. SignalR completes the handshake before it calls
+/// the lifetime manager, so the client would otherwise consider itself connected and miss the messages sent in the
+/// meantime. A hub with another lifetime manager does not wait.
 /// </summary>
 internal sealed class JoinedConnectionHandler<THub>(
     Backplane backplane,

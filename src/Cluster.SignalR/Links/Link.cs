@@ -1,12 +1,17 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>A reliable, ordered stream in both directions between two nodes, over frames that may be lost. It does no IO.</summary>
+/// <summary>
+/// A reliable, ordered stream in both directions between two nodes, over frames that may be lost. It does no IO.
+/// </summary>
 /// <remarks>
-/// <para>Not thread-safe. The receiver reports a gap, and the sender repeats all that is not acknowledged.</para>
 /// <para>
-/// A node routes by its copy of the peer's connections only under a lease. The lease begins at the time of a ping that the peer has
-/// echoed, once all that the peer had written before the echo is applied. Without a lease, the node sends the peer every message. So
-/// a node that changes its connections waits for the acknowledgement, or else until the peer's lease must have run out.
+/// Not thread-safe. The receiver reports a gap, and the sender then resends everything that is unacknowledged.
+/// </para>
+/// <para>
+/// A node routes by its copy of the peer's connections only while it holds a lease. A lease starts at the time of a
+/// ping that the peer has echoed, once everything that the peer had written before the echo is applied. Without a
+/// lease, the node sends the peer every message. A node that changes its connections therefore waits for the peer's
+/// acknowledgement, or until the peer's lease must have expired.
 /// </para>
 /// </remarks>
 internal sealed class Link(long self, long peer)
@@ -22,29 +27,29 @@ internal sealed class Link(long self, long peer)
     private readonly Waiters _waiters = new();
     private long _ping;
     private long _peerPing;
-    private long _rewoundAt;
-    private long _reported;
+    private long _resentAtPing;
+    private long _acknowledgedToPeer;
     private bool _hasGap;
     private bool _isFrameDue = true;
-    private TimeSpan _heardAt = s_never;
+    private TimeSpan _lastFrameAt = s_never;
     private TimeSpan _echoedAt = s_never;
-    private TimeSpan _leaseFrom = s_never;
-    private (long End, TimeSpan From)? _nextLease;
+    private TimeSpan _leaseStart = s_never;
+    private (long End, TimeSpan From)? _pendingLease;
 
     public long Backlog => _out.End - _out.Acknowledged;
 
-    /// <summary>Entries are dropped until <see cref="Resume"/>.</summary>
+    /// <summary>Whether written entries are dropped, which lasts until <see cref="Resume"/>.</summary>
     public bool IsSuspended { get; private set; }
 
-    /// <summary>Each side knows of the other, and the peer's connections have arrived.</summary>
-    public bool IsEstablished => _leaseFrom != s_never;
+    /// <summary>Whether both sides know each other, and the peer's connections have arrived.</summary>
+    public bool IsEstablished => _leaseStart != s_never;
 
-    /// <summary>Whether <see cref="TakeFrames"/> may have something.</summary>
+    /// <summary>Whether <see cref="TakeFrames"/> may produce a frame.</summary>
     public bool HasFrames => _isFrameDue || _out.Sent < _out.End;
 
-    public bool HasLease(TimeSpan now) => now - _leaseFrom < Lease;
+    public bool HasLease(TimeSpan now) => now - _leaseStart < Lease;
 
-    /// <summary>How long ago the last round trip began.</summary>
+    /// <summary>Returns the time since the start of the last completed round trip.</summary>
     public TimeSpan SilentFor(TimeSpan now) => now - _echoedAt;
 
     public bool IsResponsive(TimeSpan now) => SilentFor(now) < Lease;
@@ -55,11 +60,14 @@ internal sealed class Link(long self, long peer)
             _out.Write(entry);
     }
 
-    /// <summary>Completes when the peer has applied the entry that was just written, or cannot hold a lease from before it.</summary>
+    /// <summary>
+    /// Completes when the peer has applied the entry that was just written, or can no longer hold a lease from before
+    /// that entry.
+    /// </summary>
     public Task SettledAsync(TimeSpan now) =>
-        now - _heardAt >= Lease
+        now - _lastFrameAt >= Lease
             ? Task.CompletedTask
-            : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _heardAt + Lease);
+            : _waiters.Add(IsSuspended ? _out.End + 1 : _out.End, _lastFrameAt + Lease);
 
     public void Suspend()
     {
@@ -67,7 +75,7 @@ internal sealed class Link(long self, long peer)
         _out.Drop();
     }
 
-    /// <summary>Begins a new stream, by which the peer learns that it has missed entries.</summary>
+    /// <summary>Starts a new stream, from which the peer learns that it has missed entries.</summary>
     public void Resume()
     {
         IsSuspended = false;
@@ -83,17 +91,20 @@ internal sealed class Link(long self, long peer)
         _waiters.Release(position: -1, now);
     }
 
-    /// <summary>The caller must then apply all of <see cref="TryRead"/>, before any other call.</summary>
-    /// <returns>True if the peer has dropped entries, and begins its stream again.</returns>
+    /// <summary>
+    /// Processes a frame from the peer. The caller must then apply all entries from <see cref="TryRead"/> before any
+    /// other call.
+    /// </summary>
+    /// <returns>True if the peer has dropped entries and restarted its stream.</returns>
     public bool Receive(Frame frame, TimeSpan now)
     {
         if (frame.Ping <= _peerPing)
-            return false; // It was overtaken, which is the same as lost.
+            return false; // A later frame has overtaken this one, so it is treated as lost.
         _peerPing = frame.Ping;
-        _heardAt = now;
+        _lastFrameAt = now;
         if (frame.Echo > 0)
             _echoedAt = new TimeSpan(frame.Echo);
-        TakeAcknowledgement(frame);
+        ApplyAcknowledgement(frame);
 
         var isRestart = frame.Start > _in.Start;
         if (isRestart)
@@ -101,7 +112,8 @@ internal sealed class Link(long self, long peer)
         _in.Accept(frame.Offset, frame.Data.Span);
         var hadGap = _hasGap;
         _hasGap = frame.Offset > _in.Received;
-        _isFrameDue |= frame.WantsReply || (_hasGap && !hadGap) || _in.Received - _reported >= WindowBytes / 4;
+        _isFrameDue |=
+            frame.WantsReply || (_hasGap && !hadGap) || _in.Received - _acknowledgedToPeer >= WindowBytes / 4;
         RenewLease(frame, isRestart);
         return isRestart;
     }
@@ -111,44 +123,47 @@ internal sealed class Link(long self, long peer)
     /// <summary>Adds the frames that are due. They must be sent in this order.</summary>
     public void TakeFrames(TimeSpan now, List<Frame> frames)
     {
-        var isHeard = now - _heardAt < Lease;
-        while (isHeard && _out.Sent < _out.End && _out.Sent - _out.Acknowledged < WindowBytes)
+        var isPeerAlive = now - _lastFrameAt < Lease;
+        while (isPeerAlive && _out.Sent < _out.End && _out.Sent - _out.Acknowledged < WindowBytes)
             frames.Add(NextFrame(now, _out.Sent, _out.TakeUnsent()));
         if (_isFrameDue)
             frames.Add(NextFrame(now, _out.Sent, default));
     }
 
-    private void TakeAcknowledgement(Frame frame)
+    private void ApplyAcknowledgement(Frame frame)
     {
         _out.Acknowledge(frame.Received);
         _waiters.Release(frame.Received);
-        // A gap that was seen before the last repetition is being repaired already.
-        if (!frame.HasGap || frame.Echo <= _rewoundAt)
+        // A gap that the peer saw before the last resend is already being repaired.
+        if (!frame.HasGap || frame.Echo <= _resentAtPing)
             return;
         _out.Rewind();
-        _rewoundAt = _ping;
+        _resentAtPing = _ping;
     }
 
-    /// <summary>A busy peer has always written more than it has sent, so one offer is kept until the stream gets there.</summary>
+    /// <summary>
+    /// Renews the lease once the stream has arrived up to the end that a frame announced. A busy peer has always
+    /// written more than it has sent, so one pending renewal is kept until the stream reaches it.
+    /// </summary>
     private void RenewLease(Frame frame, bool isRestart)
     {
         if (isRestart)
         {
-            _nextLease = null;
-            _leaseFrom = s_never;
+            _pendingLease = null;
+            _leaseStart = s_never;
         }
-        if (frame.Echo > 0 && frame.End != Frame.Suspended && (_nextLease is null || frame.End <= _in.Received))
-            _nextLease = (frame.End, new TimeSpan(frame.Echo));
-        if (_nextLease is not { } offer || offer.End > _in.Received)
+        if (frame.Echo > 0 && frame.End != Frame.Suspended && (_pendingLease is null || frame.End <= _in.Received))
+            _pendingLease = (frame.End, new TimeSpan(frame.Echo));
+        if (_pendingLease is not { } pending || pending.End > _in.Received)
             return;
-        _leaseFrom = offer.From;
-        _nextLease = null;
+        _leaseStart = pending.From;
+        _pendingLease = null;
     }
 
     private Frame NextFrame(TimeSpan now, long offset, ReadOnlyMemory<byte> data)
     {
         _isFrameDue = false;
-        _reported = _in.Received;
+        _acknowledgedToPeer = _in.Received;
         _ping = Math.Max(_ping + 1, now.Ticks);
         return new Frame(self, peer)
         {

@@ -2,7 +2,10 @@ using System.Buffers.Binary;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>The stream to one node, from the first byte that it has not acknowledged. Each entry follows its length.</summary>
+/// <summary>
+/// Buffers the byte stream to one node, starting at the first unacknowledged byte. Each entry is prefixed with its
+/// length.
+/// </summary>
 /// <remarks>Not thread-safe. Written bytes never change, so frames can refer to them.</remarks>
 internal sealed class Outbox
 {
@@ -11,12 +14,14 @@ internal sealed class Outbox
     private readonly List<byte[]> _segments = [];
     private long _firstSegmentAt;
 
+    /// <summary>The position at which the current stream begins.</summary>
     public long Start { get; private set; }
 
     public long Acknowledged { get; private set; }
 
     public long Sent { get; private set; }
 
+    /// <summary>The position after the last written byte.</summary>
     public long End { get; private set; }
 
     public void Write(ReadOnlySpan<byte> entry)
@@ -27,36 +32,39 @@ internal sealed class Outbox
         Append(entry);
     }
 
-    /// <summary>The next bytes for one frame; empty if all are sent.</summary>
+    /// <summary>
+    /// Returns the bytes for the next frame and counts them as sent. The result is empty if everything is sent.
+    /// </summary>
     public ReadOnlyMemory<byte> TakeUnsent()
     {
         if (Sent == End)
             return default;
-        var (segment, at) = Math.DivRem(Sent - _firstSegmentAt, SegmentBytes);
-        var length = Math.Min(End - Sent, SegmentBytes - at);
+        var (segment, offset) = Math.DivRem(Sent - _firstSegmentAt, SegmentBytes);
+        var length = Math.Min(End - Sent, SegmentBytes - offset);
         Sent += length;
-        return _segments[(int)segment].AsMemory((int)at, (int)length);
+        return _segments[(int)segment].AsMemory((int)offset, (int)length);
     }
 
     public void Acknowledge(long position)
     {
         Acknowledged = Math.Clamp(position, Acknowledged, End);
         Sent = Math.Max(Sent, Acknowledged);
-        var done = (int)((Acknowledged - _firstSegmentAt) / SegmentBytes);
-        _segments.RemoveRange(0, done);
-        _firstSegmentAt += (long)done * SegmentBytes;
+        var acknowledgedSegments = (int)((Acknowledged - _firstSegmentAt) / SegmentBytes);
+        _segments.RemoveRange(0, acknowledgedSegments);
+        _firstSegmentAt += (long)acknowledgedSegments * SegmentBytes;
     }
 
+    /// <summary>Marks the unacknowledged bytes as unsent, so that they are resent.</summary>
     public void Rewind() => Sent = Acknowledged;
 
-    /// <summary>Forgets all bytes. The receiver is not told until <see cref="Restart"/>.</summary>
+    /// <summary>Discards all bytes. The receiver does not learn of this until <see cref="Restart"/>.</summary>
     public void Drop()
     {
         _segments.Clear();
         _firstSegmentAt = Acknowledged = Sent = End;
     }
 
-    /// <summary>Begins a stream beyond all positions of the former one.</summary>
+    /// <summary>Starts a new stream after all positions of the previous one.</summary>
     public void Restart()
     {
         Start = ++End;
@@ -67,11 +75,11 @@ internal sealed class Outbox
     {
         while (!bytes.IsEmpty)
         {
-            var at = (int)((End - _firstSegmentAt) % SegmentBytes);
-            if (at == 0)
+            var offset = (int)((End - _firstSegmentAt) % SegmentBytes);
+            if (offset == 0)
                 _segments.Add(GC.AllocateUninitializedArray<byte>(SegmentBytes));
-            var length = Math.Min(bytes.Length, SegmentBytes - at);
-            bytes[..length].CopyTo(_segments[^1].AsSpan(at));
+            var length = Math.Min(bytes.Length, SegmentBytes - offset);
+            bytes[..length].CopyTo(_segments[^1].AsSpan(offset));
             bytes = bytes[length..];
             End += length;
         }

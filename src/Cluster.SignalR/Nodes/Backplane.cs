@@ -3,13 +3,19 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>One node's backplane for all hubs, and what the cluster does to it. It knows nothing of Akka. Thread-safe.</summary>
-/// <remarks>Every node has a copy of every other node's connections and groups, so it routes messages and answers queries by itself.</remarks>
+/// <summary>
+/// One node's backplane for all hubs. It owns the parts, and handles frames and membership changes from
+/// <see cref="BackplaneActor"/>. It does not depend on Akka. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Every node has a copy of every other node's connections and groups, so it routes messages and answers queries
+/// locally.
+/// </remarks>
 internal sealed class Backplane
 {
     public static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(500);
 
-    private static readonly TimeSpan s_drainWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_drainTimeout = TimeSpan.FromSeconds(2);
 
     private readonly NoticeHandler _handler;
     private volatile bool _isLeaving;
@@ -36,10 +42,10 @@ internal sealed class Backplane
 
     public LocalClients Local { get; }
 
-    /// <summary>It takes no new connections.</summary>
+    /// <summary>Whether the node is leaving the cluster, and accepts no new connections.</summary>
     public bool IsLeaving => _isLeaving;
 
-    /// <summary>Whether an actor system runs it.</summary>
+    /// <summary>Whether an actor system has started to run this backplane.</summary>
     public bool IsAttached { get; set; }
 
     public void AddPeer(long self, long uid, string name, Action<Frame> send)
@@ -91,7 +97,7 @@ internal sealed class Backplane
             if (peer.Link.Receive(frame, now))
             {
                 peer.Table.Clear();
-                Missed(peer, cause: null);
+                OnMessagesLost(peer, cause: null);
             }
             if (peer.Link.IsSuspended && peer.Link.IsResponsive(now))
             {
@@ -122,18 +128,24 @@ internal sealed class Backplane
         }
     }
 
-    /// <summary>Sends the clients to other nodes, and waits briefly until those nodes have what the hubs sent last.</summary>
+    /// <summary>
+    /// Makes the clients reconnect to other nodes, and waits briefly until the other nodes have received the hubs' last
+    /// messages.
+    /// </summary>
     public async Task LeaveAsync()
     {
         await CloseClientsAsync().ConfigureAwait(false);
-        Task settled;
-        // Any entry makes the peers acknowledge at once, and this one changes nothing.
+        Task acknowledged;
+        // Publishing any entry makes the peers acknowledge immediately, and this entry has no effect.
         lock (Node.Gate)
-            settled = Mesh.PublishAsync(new Notice.Cancel(""));
-        await settled.WaitAsync(s_drainWithin).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            acknowledged = Mesh.PublishAsync(new Notice.Cancel(""));
+        await acknowledged.WaitAsync(s_drainTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>A node outside the cluster would lose messages without telling anybody, so it serves nobody.</summary>
+    /// <summary>
+    /// Closes all clients and fails all calls. A node outside the cluster would lose messages silently, so it must not
+    /// serve clients.
+    /// </summary>
     public void Stop()
     {
         Readiness.Stop();
@@ -165,18 +177,21 @@ internal sealed class Backplane
         {
             var notice = NoticeReader.Decode(entry);
             if (notice is Notice.Serving && peer.IsLatecomer)
-                Missed(peer, cause: null);
+                OnMessagesLost(peer, cause: null);
             else if (notice is not null)
                 _handler.Apply(peer, notice);
         }
         catch (InvalidDataException cause)
         {
-            Missed(peer, cause);
+            OnMessagesLost(peer, cause);
         }
     }
 
-    /// <summary>Nobody knows whom the lost messages were for, so all clients are told, by being closed.</summary>
-    private void Missed(Peer peer, Exception? cause)
+    /// <summary>
+    /// Handles lost messages from a peer. Their recipients are unknown, so all local clients are closed and have to
+    /// reconnect.
+    /// </summary>
+    private void OnMessagesLost(Peer peer, Exception? cause)
     {
         var count = Local.Table.Count;
         Node.LogLater(log => log.MessagesMissed(cause, peer.Name, count));

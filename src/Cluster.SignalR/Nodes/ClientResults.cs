@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>A result that a client of this node owes.</summary>
-/// <param name="Connection">The client.</param>
-/// <param name="Type">What SignalR must parse the result as.</param>
-/// <param name="Caller">Null for a caller on this node.</param>
-/// <param name="Complete">Gets the client's answer, or null when its connection ends.</param>
+/// <summary>An invocation that is waiting for the result from a client of this node.</summary>
+/// <param name="Connection">The client's connection.</param>
+/// <param name="Type">The type as which SignalR must parse the result.</param>
+/// <param name="Caller">The node that made the invocation, or null for this node.</param>
+/// <param name="Complete">Called with the client's result, or with null when the connection ends.</param>
 internal sealed record PendingResult(
     Connection Connection,
     Type Type,
@@ -14,7 +14,10 @@ internal sealed record PendingResult(
     Action<CompletionMessage?> Complete
 );
 
-/// <summary>The invocations that this node's clients have not answered yet. Callers hold the gate.</summary>
+/// <summary>
+/// Tracks the invocations for which this node's clients have not returned a result yet. Callers must hold
+/// <see cref="NodeContext.Gate"/>.
+/// </summary>
 internal sealed class ClientResults
 {
     private readonly Dictionary<string, PendingResult> _byId = [];

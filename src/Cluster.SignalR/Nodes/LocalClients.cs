@@ -1,6 +1,9 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>This node's connections. Each change completes when all nodes route accordingly. Callers hold the gate.</summary>
+/// <summary>
+/// Manages this node's connections and delivers messages to them. The task of each change completes when all nodes
+/// route accordingly. Callers must hold <see cref="NodeContext.Gate"/>.
+/// </summary>
 internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watchers)
 {
     private readonly List<Connection> _selected = [];
@@ -26,15 +29,21 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
         return mesh.PublishAsync(new Notice.Disconnected(connection.Hub, connection.Id));
     }
 
-    /// <summary>Publishes even what changes nothing, because an earlier call for the same change may still be waiting.</summary>
+    /// <summary>
+    /// Adds a connection to a group or removes it. The change is published even if it has no effect, because an earlier
+    /// call for the same change may still be waiting.
+    /// </summary>
     public Task SetGroupAsync(Connection connection, string group, bool isMember)
     {
         Table[connection.Hub].SetGroup(connection, group, isMember);
         return mesh.PublishAsync(new Notice.Grouped(connection.Hub, connection.Id, group, isMember));
     }
 
-    /// <param name="message">For whichever recipients this node has.</param>
-    /// <param name="sender">Null for a message from another node.</param>
+    /// <summary>Queues a message for its recipients on this node.</summary>
+    /// <param name="message">The message and its target.</param>
+    /// <param name="sender">
+    /// Collects the flushes that a local sender performs itself; null for a message from another node.
+    /// </param>
     public void Deliver(Notice.Send message, Delivery? sender = null)
     {
         if (!Table[message.Target.Hub].Select(message.Target, _selected))
@@ -49,7 +58,8 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
                 continue;
             }
             var mustFlush = Enqueue(connection, payload);
-            if (sender?.Takes(connection.Queue, isQuiet) != true && mustFlush)
+            var senderFlushes = sender?.Takes(connection.Queue, isQuiet) == true;
+            if (mustFlush && !senderFlushes)
                 Flusher.Add(connection.Queue);
         }
         _selected.Clear();
@@ -67,7 +77,7 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
         return false;
     }
 
-    /// <summary>Closes connections for good: their clients do not reconnect by themselves.</summary>
+    /// <summary>Closes connections permanently: their clients do not reconnect automatically.</summary>
     public Task CloseAsync(in Target target, string? reason)
     {
         List<Connection> found = [];
@@ -75,9 +85,11 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
         return Task.WhenAll(found.ConvertAll(connection => CloseAsync(connection, reason, allowReconnect: false)));
     }
 
-    /// <summary>Makes all clients reconnect. Completes when they have been told.</summary>
+    /// <summary>Makes all clients reconnect. Completes when the close messages have been sent.</summary>
     public Task ResetAllAsync(string reason) =>
-        Task.WhenAll(Table.All.ToList().ConvertAll(connection => Close(connection, reason, allowReconnect: true).Told));
+        Task.WhenAll(
+            Table.All.ToList().ConvertAll(connection => Close(connection, reason, allowReconnect: true).Notified)
+        );
 
     private void CloseAsSlow(Connection connection)
     {
@@ -99,7 +111,7 @@ internal sealed class LocalClients(NodeContext node, Mesh mesh, Watchers watcher
     private Task CloseAsync(Connection connection, string? reason, bool allowReconnect) =>
         Close(connection, reason, allowReconnect).Removed;
 
-    private (Task Removed, Task Told) Close(Connection connection, string? reason, bool allowReconnect)
+    private (Task Removed, Task Notified) Close(Connection connection, string? reason, bool allowReconnect)
     {
         if (connection.IsClosing)
             return (Task.CompletedTask, Task.CompletedTask);

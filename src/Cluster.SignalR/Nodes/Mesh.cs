@@ -1,13 +1,16 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>Writes notices to the other nodes, and bounds their backlogs. Callers hold the gate, except for <see cref="Flush"/>.</summary>
+/// <summary>
+/// Writes notices to the other nodes, and limits their backlogs. Callers must hold <see cref="NodeContext.Gate"/>,
+/// except for <see cref="Flush"/>.
+/// </summary>
 internal sealed class Mesh(NodeContext node) : IFlushable
 {
     private readonly Flusher _flusher = new(() => TimeSpan.Zero);
     private readonly NoticeWriter _writer = new();
     private readonly List<Peer> _recipients = [];
     private readonly List<Frame> _frames = [];
-    private readonly List<Peer> _addressees = [];
+    private readonly List<Peer> _frameRecipients = [];
     private bool _isFlushDue;
 
     public List<Peer> Peers { get; } = [];
@@ -20,11 +23,11 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         return null;
     }
 
-    /// <summary>The node that has a connection; null if none is known to.</summary>
+    /// <summary>Returns the node that has a connection, or null if no node is known to have it.</summary>
     public Peer? OwnerOf(long hub, string connection) =>
         Peers.Find(peer => peer.Table[hub].Find(connection) is not null);
 
-    /// <summary>Begins a peer's stream with this node's connections.</summary>
+    /// <summary>Starts the stream to a peer with a snapshot of this node's connections.</summary>
     public void Introduce(Peer peer, NodeTable local)
     {
         foreach (var notice in local.Snapshot())
@@ -35,23 +38,28 @@ internal sealed class Mesh(NodeContext node) : IFlushable
 
     public void Post(Peer peer, Notice notice) => Write(peer, _writer.Encode(notice), node.Now);
 
-    /// <summary>Tells all nodes of a change in this node's table. Completes when each of them routes accordingly.</summary>
+    /// <summary>
+    /// Publishes a change in this node's table to all nodes. Completes when each of them routes accordingly.
+    /// </summary>
     public Task PublishAsync(Notice change)
     {
         var now = node.Now;
         var entry = _writer.Encode(change);
-        List<Task> settled = [];
+        List<Task> applied = [];
         foreach (var peer in Peers)
         {
             Write(peer, entry, now);
-            settled.Add(peer.Link.SettledAsync(now));
+            applied.Add(peer.Link.SettledAsync(now));
         }
-        return Task.WhenAll(settled);
+        return Task.WhenAll(applied);
     }
 
     /// <summary>Queues a message for the nodes that may have a recipient.</summary>
-    /// <returns>Null if there is none. Otherwise it holds up the sender while one of them is behind.</returns>
-    /// <exception cref="IOException">A node that answers has a full backlog. Nothing is queued.</exception>
+    /// <returns>
+    /// Null if there is no such node. Otherwise a task that applies backpressure to the sender while one of the nodes
+    /// is behind.
+    /// </returns>
+    /// <exception cref="IOException">A responsive node has a full backlog. Nothing is queued.</exception>
     public Task? Send(Notice.Send message)
     {
         var now = node.Now;
@@ -67,24 +75,26 @@ internal sealed class Mesh(NodeContext node) : IFlushable
             return null;
 
         var entry = _writer.Encode(message);
-        List<Task>? behind = null;
+        List<Task>? backpressure = null;
         foreach (var peer in _recipients)
         {
             Write(peer, entry, now);
             if (peer.Link.Backlog > Link.WindowBytes && peer.Link.IsResponsive(now))
-                (behind ??= []).Add(peer.Link.SettledAsync(now));
+                (backpressure ??= []).Add(peer.Link.SettledAsync(now));
         }
         _recipients.Clear();
-        return behind is null ? Task.CompletedTask : Task.WhenAll(behind);
+        return backpressure is null ? Task.CompletedTask : Task.WhenAll(backpressure);
     }
 
-    /// <exception cref="IOException">The node answers, and has a full backlog.</exception>
+    /// <summary>Checks that another message can be queued for a peer.</summary>
+    /// <exception cref="IOException">The node is responsive and has a full backlog.</exception>
     public void ExpectRoom(Peer peer, TimeSpan now)
     {
         if (!IsFull(peer) || !peer.Link.IsResponsive(now))
             return;
         throw new IOException(
-            $"The message was sent to nobody: more than {node.Options.MaxNodeBacklogBytes} bytes wait for node {peer.Name}. "
+            "The message was sent to nobody: "
+                + $"more than {node.Options.MaxNodeBacklogBytes} bytes wait for node {peer.Name}. "
                 + $"Await each send, or raise {nameof(ClusterBackplaneOptions.MaxNodeBacklogBytes)}."
         );
     }
@@ -97,7 +107,9 @@ internal sealed class Mesh(NodeContext node) : IFlushable
         _flusher.Add(this);
     }
 
-    /// <summary>Only the flusher calls it, which keeps the frames in order.</summary>
+    /// <summary>
+    /// Sends the frames that are due. Only the <see cref="Flusher"/> may call this, so that the frames stay in order.
+    /// </summary>
     public void Flush()
     {
         lock (node.Gate)
@@ -107,14 +119,14 @@ internal sealed class Mesh(NodeContext node) : IFlushable
             foreach (var peer in Peers)
             {
                 peer.Link.TakeFrames(now, _frames);
-                while (_addressees.Count < _frames.Count)
-                    _addressees.Add(peer);
+                while (_frameRecipients.Count < _frames.Count)
+                    _frameRecipients.Add(peer);
             }
         }
         for (var i = 0; i < _frames.Count; i++)
-            _addressees[i].Send(_frames[i]);
+            _frameRecipients[i].Send(_frames[i]);
         _frames.Clear();
-        _addressees.Clear();
+        _frameRecipients.Clear();
     }
 
     private bool IsFull(Peer peer)

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Applies what another node has sent. Callers hold the gate.</summary>
+/// <summary>Applies the notices that another node has sent. Callers must hold <see cref="NodeContext.Gate"/>.</summary>
 internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients local, RemoteCalls calls)
 {
     public void Apply(Peer from, Notice notice)
@@ -22,9 +22,11 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
                 from.Table[n.Hub].SetGroup(connection, n.Group, n.IsMember);
                 break;
             case Notice.SetGroup n:
-                var own = local.Table[n.Hub].Find(n.Connection);
+                var localConnection = local.Table[n.Hub].Find(n.Connection);
                 _ = ReplyAfterAsync(
-                    own is null ? Task.CompletedTask : local.SetGroupAsync(own, n.Group, n.IsMember),
+                    localConnection is null
+                        ? Task.CompletedTask
+                        : local.SetGroupAsync(localConnection, n.Group, n.IsMember),
                     from,
                     n.Call
                 );
@@ -59,7 +61,8 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
         else if (Payload.In(queue.ProtocolName, invoke.Forms) is not { } payload)
         {
             var failure =
-                $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. Add the same protocols on all nodes.";
+                $"The client uses the hub protocol '{queue.ProtocolName}', which this node lacks. "
+                + "Add the same protocols on all nodes.";
             Post(caller, new Notice.Reply(invoke.Call, Failure: failure));
         }
         else
@@ -68,18 +71,22 @@ internal sealed class NoticeHandler(NodeContext node, Mesh mesh, LocalClients lo
             if (local.Enqueue(connection, payload))
                 local.Flusher.Add(queue);
 
-            void Forward(CompletionMessage? result) => Post(caller, ReplyOf(invoke.Call, queue.Protocol, result));
+            void Forward(CompletionMessage? result) => Post(caller, CreateReply(invoke.Call, queue.Protocol, result));
         }
     }
 
-    private Notice.Reply ReplyOf(string call, IHubProtocol protocol, CompletionMessage? result) =>
-        result is null ? new(call)
-        : protocol.GetMessageBytes(result) is var bytes && bytes.Length <= node.Options.MaxMessageBytes
-            ? new(call, new Payload(protocol.Name, bytes))
-        : new(
+    private Notice.Reply CreateReply(string call, IHubProtocol protocol, CompletionMessage? result)
+    {
+        if (result is null)
+            return new(call);
+        var bytes = protocol.GetMessageBytes(result);
+        if (bytes.Length <= node.Options.MaxMessageBytes)
+            return new(call, new Payload(protocol.Name, bytes));
+        return new(
             call,
             Failure: $"The client's result has {bytes.Length} bytes, more than {nameof(node.Options.MaxMessageBytes)}."
         );
+    }
 
     private void Post(Peer caller, Notice.Reply reply)
     {

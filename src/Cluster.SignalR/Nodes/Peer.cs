@@ -1,20 +1,23 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>Another node with a backplane, as this one knows it.</summary>
-/// <param name="Uid">Of its Akka.Cluster membership.</param>
-/// <param name="Name">Its address.</param>
-/// <param name="Link">The streams to and from it.</param>
-/// <param name="Table">This node's copy of its connections.</param>
-/// <param name="Send">Sends it a frame, which may be lost. It must not block.</param>
+/// <summary>This node's view of another node that runs a backplane.</summary>
+/// <param name="Uid">The peer's Akka.Cluster member uid.</param>
+/// <param name="Name">The peer's address.</param>
+/// <param name="Link">The streams to and from the peer.</param>
+/// <param name="Table">This node's copy of the peer's connections.</param>
+/// <param name="Send">Sends a frame to the peer. The frame may be lost. The callback must not block.</param>
 internal sealed record Peer(long Uid, string Name, Link Link, NodeTable Table, Action<Frame> Send)
 {
-    /// <summary>This node was ready before it knew of the peer.</summary>
+    /// <summary>Whether this node was already serving clients when it discovered the peer.</summary>
     public bool IsLatecomer { get; init; }
 
     /// <summary>The part of the link's backlog that may be a snapshot, and does not count against the limit.</summary>
     public long SnapshotBytes { get; set; }
 
-    /// <summary>Without a lease, the copy may lack connections.</summary>
+    /// <summary>
+    /// Returns whether the peer may have a connection of the target. This is always true without a lease (see
+    /// <see cref="SignalR.Link"/>), because the copy may then be incomplete.
+    /// </summary>
     public bool MayHave(in Target target, TimeSpan now) =>
         !Link.HasLease(now) || Table[target.Hub].Select(target, found: null);
 }

@@ -1,6 +1,8 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>Holds calls back until the node has joined, and rejects them once it has left. Thread-safe.</summary>
+/// <summary>
+/// Delays calls until the node has joined the cluster, and rejects them once it has left. Thread-safe.
+/// </summary>
 internal sealed class Readiness(NodeContext node)
 {
     public const string Stopped = "This node has left the cluster, so its SignalR backplane has stopped.";
@@ -8,17 +10,19 @@ internal sealed class Readiness(NodeContext node)
     private const int WaitingMax = 50_000;
 
     private readonly TaskCompletionSource _decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile string _obstacle = "its actor system has not started";
+    private volatile string _notReadyReason = "its actor system has not started";
     private volatile bool _hasStopped;
     private int _waiting;
 
-    /// <summary>The node has joined, or has stopped.</summary>
+    /// <summary>Whether the node has either joined or stopped.</summary>
     public bool IsDecided => _decided.Task.IsCompleted;
 
     public bool IsReady => IsDecided && !_hasStopped;
 
-    /// <param name="obstacle">Why the node is not ready, as a clause.</param>
-    public void Explain(string obstacle) => _obstacle = obstacle;
+    /// <summary>
+    /// Sets the reason why the node is not ready. It is a clause for the error message of calls that fail.
+    /// </summary>
+    public void Explain(string reason) => _notReadyReason = reason;
 
     public void Open() => _decided.TrySetResult();
 
@@ -56,5 +60,5 @@ internal sealed class Readiness(NodeContext node)
     }
 
     private InvalidOperationException NotReady(string when) =>
-        new($"The SignalR backplane of this node is not ready {when}: {_obstacle}. The call had no effect.");
+        new($"The SignalR backplane of this node is not ready {when}: {_notReadyReason}. The call had no effect.");
 }

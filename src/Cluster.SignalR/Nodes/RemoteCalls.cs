@@ -1,15 +1,23 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>The calls of this node that wait for another node's reply. Callers hold the gate.</summary>
+/// <summary>
+/// Tracks this node's calls that are waiting for another node's reply. Callers must hold
+/// <see cref="NodeContext.Gate"/>.
+/// </summary>
 internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
 {
     private readonly Dictionary<string, (Peer Peer, TaskCompletionSource<Notice.Reply?> Reply)> _pending = [];
 
-    /// <summary>It is unique across nodes, and unlike the numbers that clients give their own streams.</summary>
+    /// <summary>
+    /// Returns a call id that is unique across nodes, and cannot collide with the numbers that clients give their own
+    /// streams.
+    /// </summary>
     public static string NewId() => Guid.NewGuid().ToString("N");
 
+    /// <summary>Sends a call to a peer and waits for its reply.</summary>
     /// <returns>
-    /// Null if the node was removed. It fails with <see cref="IOException"/> if the node does not answer; the call may still take effect.
+    /// The reply, or null if the node was removed. The task fails with <see cref="IOException"/> if the node does not
+    /// respond; the call may still take effect.
     /// </returns>
     public Task<Notice.Reply?> CallAsync(Peer peer, string id, Notice call)
     {
@@ -20,10 +28,10 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
     }
 
     /// <summary>
-    /// Calls the nodes that are known to have a connection of the target. Nodes that may have one get the notice too, but are not
-    /// waited for.
+    /// Calls the nodes that are known to have a connection of the target. Nodes that may have one get the notice too,
+    /// but are not waited for.
     /// </summary>
-    public Task CallOwnersAsync(Target target, Func<string, Notice> callOf)
+    public Task CallOwnersAsync(Target target, Func<string, Notice> createCall)
     {
         var now = node.Now;
         List<Task> replies = [];
@@ -31,9 +39,9 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
         {
             var id = NewId();
             if (peer.Table[target.Hub].Select(target, found: null))
-                replies.Add(CallAsync(peer, id, callOf(id)));
+                replies.Add(CallAsync(peer, id, createCall(id)));
             else
-                mesh.Post(peer, callOf(id));
+                mesh.Post(peer, createCall(id));
         }
         return Task.WhenAll(replies);
     }
@@ -62,14 +70,18 @@ internal sealed class RemoteCalls(NodeContext node, Mesh mesh)
         foreach (var (id, reply) in Take(peer))
         {
             mesh.Post(peer, new Notice.Cancel(id));
-            reply.SetException(Unreachable(peer));
+            reply.SetException(UnreachableError(peer));
         }
     }
 
+    /// <summary>
+    /// Returns whether the calls to a peer must fail, because its link is suspended or has been silent for longer than
+    /// the timeout.
+    /// </summary>
     public bool IsGivenUp(Peer peer, TimeSpan now) =>
         peer.Link.IsSuspended || (!peer.Link.IsResponsive(now) && peer.Link.SilentFor(now) > node.Options.Timeout);
 
-    private static IOException Unreachable(Peer peer) =>
+    private static IOException UnreachableError(Peer peer) =>
         new($"The connection is on node {peer.Name}, which does not answer. The call may still take effect.");
 
     private List<(string Id, TaskCompletionSource<Notice.Reply?> Reply)> Take(Peer peer)

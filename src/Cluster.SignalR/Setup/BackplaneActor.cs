@@ -5,16 +5,20 @@ using Akka.Event;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Finds the backplanes of the other members, carries their frames in, and tells when a member is gone.</summary>
+/// <summary>
+/// Connects the <see cref="Backplane"/> to Akka.Cluster. It discovers the backplanes of the other members, passes on
+/// their frames, and reports when a member is removed.
+/// </summary>
 /// <remarks>
-/// Of any two backplanes, the later one sees the other's node among the members, asks it, and is not ready before their link is
-/// established. So members without a backplane get nothing but a question now and then, and no role is needed.
+/// Of any two backplanes, the one that starts later sees the other's node among the members, probes it, and is not
+/// ready until their link is established. Members without a backplane therefore receive only an occasional probe, and
+/// no cluster role is needed.
 /// </remarks>
 internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithTimers
 {
     public const string Name = "signalr-backplane";
 
-    private const int AskAgainAfterTicks = 10;
+    private const int ProbeAgainAfterTicks = 10;
 
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly HashSet<long> _peers = [];
@@ -44,37 +48,39 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
         switch (message)
         {
             case Frame frame when frame.To == Uid:
-                Link(frame.From, Sender);
+                AddPeer(frame.From, Sender);
                 backplane.Receive(frame);
                 break;
             case Tick:
                 backplane.Tick();
-                Ask(++_ticks % AskAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
+                Probe(++_ticks % ProbeAgainAfterTicks == 0 ? _members.Keys.Except(_peers) : Unanswered);
                 break;
-            case ActorIdentity { MessageId: string knock, Subject: { } guardian }:
+            // The first probe has found the member's system guardian. The second one looks for its backplane.
+            case ActorIdentity { MessageId: string uidText, Subject: { } guardian }:
                 Context
                     .ActorSelection(guardian.Path / Name)
-                    .Tell(new Identify(long.Parse(knock, CultureInfo.InvariantCulture)));
+                    .Tell(new Identify(long.Parse(uidText, CultureInfo.InvariantCulture)));
                 break;
             case ActorIdentity { MessageId: long uid, Subject: var actor } when _members.ContainsKey(uid):
                 if (actor is null)
                     _withoutBackplane.Add(uid);
                 else
-                    Link(uid, actor);
+                    AddPeer(uid, actor);
                 break;
             case ClusterEvent.IMemberEvent { Member: var member } when IsGone(member):
                 if (member.UniqueAddress == _cluster.SelfUniqueAddress)
                     Context.Stop(Self);
                 else
-                    Forget(member.UniqueAddress.Uid);
+                    RemoveMember(member.UniqueAddress.Uid);
                 break;
-            // One gossip gives several events, and this node's own may come before those of members that it must wait for.
+            // One gossip round raises several events, and this node's own event may precede those of members that it
+            // must wait for.
             case ClusterEvent.IMemberEvent:
                 _cluster.SendCurrentClusterState(Self);
                 break;
             case ClusterEvent.CurrentClusterState state:
                 Update(state);
-                Ask(Unanswered);
+                Probe(Unanswered);
                 break;
         }
         if (!_isReady)
@@ -92,7 +98,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
             .ToDictionary(member => (long)member.UniqueAddress.Uid, member => member.Address);
     }
 
-    private void Forget(long uid)
+    private void RemoveMember(long uid)
     {
         _members.Remove(uid);
         _withoutBackplane.Remove(uid);
@@ -100,8 +106,11 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
             backplane.RemovePeer(uid);
     }
 
-    /// <summary>Akka.Remote itself answers "no such actor" for a node that it cannot reach, so the first question is for one that exists.</summary>
-    private void Ask(IEnumerable<long> members)
+    /// <summary>
+    /// Probes members for a backplane. Akka.Remote itself replies "no such actor" for a node that it cannot reach, so
+    /// the first probe asks for an actor that always exists.
+    /// </summary>
+    private void Probe(IEnumerable<long> members)
     {
         foreach (var uid in members)
             Context
@@ -109,8 +118,10 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
                 .Tell(new Identify(uid.ToString(CultureInfo.InvariantCulture)));
     }
 
-    /// <summary>A node that is no member yet sends again with its next tick.</summary>
-    private void Link(long uid, IActorRef actor)
+    /// <summary>
+    /// Adds a member as a peer. A node that is not yet known as a member is ignored; it sends again on its next tick.
+    /// </summary>
+    private void AddPeer(long uid, IActorRef actor)
     {
         if (!_members.TryGetValue(uid, out var address) || !_peers.Add(uid))
             return;

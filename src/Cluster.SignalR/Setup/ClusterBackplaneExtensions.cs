@@ -12,13 +12,20 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Scales SignalR out over an Akka.NET cluster. An application makes both calls.</summary>
+/// <summary>
+/// Scales SignalR out over an Akka.NET cluster. An application calls both <see cref="AddClusterBackplane"/> and
+/// <see cref="WithClusterBackplane"/>.
+/// </summary>
 public static class ClusterBackplaneExtensions
 {
     private const string BlazorHub = "Microsoft.AspNetCore.Components.Server.ComponentHub";
 
-    /// <summary>Lets the application's hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.</summary>
-    /// <remarks>Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node.</remarks>
+    /// <summary>
+    /// Lets the application's hubs reach the clients of other nodes, and adds <see cref="IHubDirectory{THub}"/>.
+    /// </summary>
+    /// <remarks>
+    /// Blazor's hub stays local, as with <see cref="AddLocalHub{THub}"/>: a circuit never leaves its node.
+    /// </remarks>
     /// <param name="signalR">The result of <c>AddSignalR()</c>.</param>
     /// <param name="configure">Changes the limits.</param>
     public static ISignalRServerBuilder AddClusterBackplane(
@@ -33,7 +40,7 @@ public static class ClusterBackplaneExtensions
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IValidateOptions<ClusterBackplaneOptions>, OptionsCheck>()
         );
-        // Leases need the real clock, whichever one the application has registered.
+        // Leases need the system clock, even if the application has registered another TimeProvider.
         services.TryAddSingleton(provider => new Backplane(
             provider.GetRequiredService<IOptions<ClusterBackplaneOptions>>(),
             provider.GetRequiredService<ILoggerFactory>(),
@@ -49,10 +56,12 @@ public static class ClusterBackplaneExtensions
     }
 
     /// <summary>
-    /// Leaves a hub out of the backplane. It serves clients whether or not the node has joined, its messages reach only this node's
-    /// clients, and <see cref="IHubDirectory{THub}"/> does not list them.
+    /// Leaves a hub out of the backplane. It serves clients whether or not the node has joined, its messages reach only
+    /// this node's clients, and <see cref="IHubDirectory{THub}"/> does not list them.
     /// </summary>
-    /// <param name="signalR">The result of <c>AddSignalR()</c>, before or after <see cref="AddClusterBackplane"/>.</param>
+    /// <param name="signalR">
+    /// The result of <c>AddSignalR()</c>, before or after <see cref="AddClusterBackplane"/>.
+    /// </param>
     public static ISignalRServerBuilder AddLocalHub<THub>(this ISignalRServerBuilder signalR)
         where THub : Hub
     {
@@ -61,8 +70,10 @@ public static class ClusterBackplaneExtensions
         return signalR;
     }
 
-    /// <summary>Runs the backplane on this node. Members of the cluster that do not make this call are left alone.</summary>
-    /// <param name="akka">The builder inside <c>AddAkka</c>, which also has <c>WithClustering</c> or <c>WithClusterNode</c>.</param>
+    /// <summary>Runs the backplane on this node. Cluster members that do not call this are not affected.</summary>
+    /// <param name="akka">
+    /// The builder inside <c>AddAkka</c>, which also has <c>WithClustering</c> or <c>WithClusterNode</c>.
+    /// </param>
     public static AkkaConfigurationBuilder WithClusterBackplane(this AkkaConfigurationBuilder akka)
     {
         ArgumentNullException.ThrowIfNull(akka);
@@ -70,7 +81,10 @@ public static class ClusterBackplaneExtensions
             .WithActors((system, _, resolver) => Start((ExtendedActorSystem)system, resolver));
     }
 
-    /// <summary>The container prefers a closed generic service to the open one, in whichever order they were added.</summary>
+    /// <summary>
+    /// Registers SignalR's default lifetime manager for one hub. The container prefers a closed generic service to an
+    /// open one, regardless of the order of registration.
+    /// </summary>
     private static void KeepLocal(IServiceCollection services, Type hub) =>
         services.TryAddSingleton(
             typeof(HubLifetimeManager<>).MakeGenericType(hub),

@@ -3,7 +3,9 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Fails the start of an application whose hubs could only time out.</summary>
+/// <summary>
+/// Fails the application's start if no actor system runs the backplane, because every hub call would then time out.
+/// </summary>
 internal sealed class StartCheck(Backplane backplane) : IHostedLifecycleService
 {
     public Task StartedAsync(CancellationToken cancellationToken) =>
@@ -24,11 +26,11 @@ internal sealed class StartCheck(Backplane backplane) : IHostedLifecycleService
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }
 
-/// <summary>Reports all wrong options at once.</summary>
+/// <summary>Validates the backplane's options, and reports all errors at once.</summary>
 internal sealed class OptionsCheck : IValidateOptions<ClusterBackplaneOptions>
 {
     public ValidateOptionsResult Validate(string? name, ClusterBackplaneOptions options) =>
-        options.Faults().ToList() is { Count: > 0 } faults
-            ? ValidateOptionsResult.Fail(faults.Select(fault => $"{nameof(ClusterBackplaneOptions)}.{fault}"))
+        options.Faults().ToList() is { Count: > 0 } errors
+            ? ValidateOptionsResult.Fail(errors.Select(error => $"{nameof(ClusterBackplaneOptions)}.{error}"))
             : ValidateOptionsResult.Success;
 }

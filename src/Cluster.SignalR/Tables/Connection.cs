@@ -1,6 +1,8 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>A row of a <see cref="HubTable"/>.</summary>
+/// <summary>
+/// A client's connection to a hub, on this node or another one. It is an entry of a <see cref="HubTable"/>.
+/// </summary>
 internal sealed class Connection(long hub, string id, string? user, ClientQueue? queue = null)
 {
     public long Hub { get; } = hub;
@@ -9,13 +11,13 @@ internal sealed class Connection(long hub, string id, string? user, ClientQueue?
 
     public string? User { get; } = user;
 
-    /// <summary>Null for a connection of another node.</summary>
+    /// <summary>The outgoing message queue; null for a connection of another node.</summary>
     public ClientQueue? Queue { get; } = queue;
 
-    /// <summary>Null until it joins one.</summary>
+    /// <summary>The connection's groups; null until it joins one.</summary>
     public HashSet<ConnectionSet>? Groups { get; set; }
 
-    /// <summary>It takes no more messages.</summary>
+    /// <summary>Whether the connection is closing, and accepts no more messages.</summary>
     public bool IsClosing { get; set; }
 
     public HubClient Describe() => new(Id, User);

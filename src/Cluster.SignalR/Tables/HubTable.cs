@@ -1,6 +1,8 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>The connections of one hub on one node, by id, group and user. Names are case-sensitive. Not thread-safe.</summary>
+/// <summary>
+/// The connections of one hub on one node, by id, group and user. Names are case-sensitive. Not thread-safe.
+/// </summary>
 internal sealed class HubTable(Watchers watchers)
 {
     private readonly Dictionary<string, Connection> _connections = [];
@@ -11,7 +13,7 @@ internal sealed class HubTable(Watchers watchers)
 
     public bool HasUser(string user) => _users.ContainsKey(user);
 
-    /// <param name="group">Null for all.</param>
+    /// <summary>Returns the connections in a group, or all connections if the group is null.</summary>
     public IReadOnlyCollection<Connection> In(string? group) =>
         group is null ? _connections.Values : _groups.GetValueOrDefault(group) ?? None;
 
@@ -22,11 +24,11 @@ internal sealed class HubTable(Watchers watchers)
         if (!_connections.TryAdd(connection.Id, connection))
             return;
         if (connection.User is { } user)
-            SetOf(_users, user).Add(connection);
+            GetOrAddSet(_users, user).Add(connection);
         watchers.Tell(connection, group: null, hasJoined: true);
     }
 
-    /// <returns>False if it was not there.</returns>
+    /// <summary>Removes a connection from the table and its groups. Returns false if it was not in the table.</summary>
     public bool Remove(Connection connection)
     {
         if (Find(connection.Id) != connection)
@@ -49,15 +51,17 @@ internal sealed class HubTable(Watchers watchers)
                 Leave(connection, joined);
             return;
         }
-        var group = SetOf(_groups, name);
+        var group = GetOrAddSet(_groups, name);
         if (!group.Add(connection))
             return;
         (connection.Groups ??= []).Add(group);
         watchers.Tell(connection, name, hasJoined: true);
     }
 
-    /// <summary>Adds the target's connections to <paramref name="found"/>, or with null only looks for the first.</summary>
-    /// <returns>Whether there is one.</returns>
+    /// <summary>
+    /// Adds the target's connections to <paramref name="found"/>. If that is null, stops at the first match.
+    /// </summary>
+    /// <returns>Whether any connection matches.</returns>
     public bool Select(in Target target, List<Connection>? found)
     {
         if (target.Kind == TargetKind.All)
@@ -98,7 +102,7 @@ internal sealed class HubTable(Watchers watchers)
         return any;
     }
 
-    private static ConnectionSet SetOf(Dictionary<string, ConnectionSet> sets, string name) =>
+    private static ConnectionSet GetOrAddSet(Dictionary<string, ConnectionSet> sets, string name) =>
         sets.TryGetValue(name, out var set) ? set : sets[name] = new ConnectionSet(name);
 
     private static void RemoveFrom(Dictionary<string, ConnectionSet> sets, ConnectionSet set, Connection connection)

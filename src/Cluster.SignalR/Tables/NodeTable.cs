@@ -12,7 +12,7 @@ internal sealed class NodeTable(Watchers watchers)
     public HubTable this[long hub] =>
         _hubs.TryGetValue(hub, out var table) ? table : _hubs[hub] = new HubTable(watchers);
 
-    /// <summary>The notices that fill an empty copy of this table.</summary>
+    /// <summary>Returns the notices that fill an empty copy of this table.</summary>
     public IEnumerable<Notice> Snapshot()
     {
         foreach (var connection in All)

@@ -2,15 +2,16 @@ using System.Threading.Channels;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Those who watch joins and leaves, each with a bounded queue. Not thread-safe.</summary>
+/// <summary>The subscribers to joins and leaves of connections. Each has a bounded queue. Not thread-safe.</summary>
 internal sealed class Watchers
 {
     public const int BacklogMax = 100_000;
 
     private readonly Dictionary<(long Hub, string? Group), HashSet<Channel<HubChange>>> _watching = [];
 
+    /// <summary>Adds a subscriber, and returns the channel that receives its changes.</summary>
     /// <param name="hub">The hub's key.</param>
-    /// <param name="group">Null for the hub's connections.</param>
+    /// <param name="group">The group to watch, or null to watch the hub's connections.</param>
     public Channel<HubChange> Add(long hub, string? group)
     {
         var changes = Channel.CreateBounded<HubChange>(BacklogMax);

@@ -3,7 +3,10 @@ namespace ActorCluster.SignalR;
 /// <summary>One entry in the stream from one node to another.</summary>
 internal abstract record Notice
 {
-    /// <summary>The sender was ready before it knew of the receiver. If that holds for both, messages between them were lost.</summary>
+    /// <summary>
+    /// The sender was serving clients before it discovered the receiver. If that is true of both nodes, messages
+    /// between them were lost.
+    /// </summary>
     public sealed record Serving : Notice;
 
     /// <summary>The sender has a new connection.</summary>
@@ -15,13 +18,18 @@ internal abstract record Notice
     /// <summary>A connection of the sender has joined or left a group.</summary>
     public sealed record Grouped(long Hub, string Connection, string Group, bool IsMember) : Notice;
 
-    /// <summary>A message for the receiver's clients, once in each hub protocol.</summary>
+    /// <summary>A message for the receiver's clients, serialized in each hub protocol.</summary>
     public sealed record Send(Target Target, Payload[] Forms) : Notice;
 
-    /// <summary>Asks the receiver to change the groups of its connection. It replies when the other nodes know.</summary>
+    /// <summary>
+    /// Asks the receiver to change the groups of one of its connections. It replies when the other nodes have applied
+    /// the change.
+    /// </summary>
     public sealed record SetGroup(string Call, long Hub, string Connection, string Group, bool IsMember) : Notice;
 
-    /// <summary>Asks the receiver to close its connections. It replies when the other nodes know.</summary>
+    /// <summary>
+    /// Asks the receiver to close its connections. It replies when the other nodes have applied the change.
+    /// </summary>
     public sealed record Close(string Call, Target Target, string? Reason) : Notice;
 
     /// <summary>Asks the receiver's client for a result. The call's id is the invocation id in the message.</summary>
@@ -30,6 +38,9 @@ internal abstract record Notice
     /// <summary>The caller of an <see cref="Invoke"/> has stopped waiting.</summary>
     public sealed record Cancel(string Call) : Notice;
 
-    /// <summary>Ends a call, for an <see cref="Invoke"/> with the client's completion message. Without either, the client is gone.</summary>
+    /// <summary>
+    /// The reply to a call. For an <see cref="Invoke"/> it has the client's completion message or a failure. If it has
+    /// neither, the client has disconnected.
+    /// </summary>
     public sealed record Reply(string Call, Payload? Completion = null, string? Failure = null) : Notice;
 }

@@ -3,69 +3,92 @@ using System.Runtime.InteropServices;
 
 namespace ActorCluster.SignalR;
 
-/// <summary>Decodes what <see cref="NoticeWriter"/> has encoded.</summary>
+/// <summary>Decodes the notices that <see cref="NoticeWriter"/> encodes.</summary>
 internal ref struct NoticeReader
 {
     private ReadOnlySpan<byte> _rest;
 
-    /// <summary>Null for a kind of a later version. The result does not refer to <paramref name="bytes"/>.</summary>
-    /// <exception cref="InvalidDataException">The bytes are no notice.</exception>
+    /// <summary>
+    /// Decodes a notice. Returns null for a kind that only a later version knows. The result does not reference
+    /// <paramref name="bytes"/>.
+    /// </summary>
+    /// <exception cref="InvalidDataException">The bytes are not a valid notice.</exception>
     public static Notice? Decode(ReadOnlySpan<byte> bytes) => new NoticeReader { _rest = bytes }.Read();
 
     private static InvalidDataException Malformed() => new("A notice of the SignalR backplane is malformed.");
 
     private Notice? Read() =>
-        (NoticeKind)Byte() switch
+        (NoticeKind)ReadByte() switch
         {
-            NoticeKind.Send => new Notice.Send(Target(), Forms()),
-            NoticeKind.Connected => new Notice.Connected(Long(), Text(), OptionalText()),
-            NoticeKind.Disconnected => new Notice.Disconnected(Long(), Text()),
-            NoticeKind.Grouped => new Notice.Grouped(Long(), Text(), Text(), Byte() != 0),
-            NoticeKind.SetGroup => new Notice.SetGroup(Text(), Long(), Text(), Text(), Byte() != 0),
-            NoticeKind.Close => new Notice.Close(Text(), Target(), OptionalText()),
-            NoticeKind.Invoke => new Notice.Invoke(Text(), Long(), Text(), Forms()),
-            NoticeKind.Cancel => new Notice.Cancel(Text()),
-            NoticeKind.Reply => new Notice.Reply(Text(), Forms().FirstOrDefault(), OptionalText()),
+            NoticeKind.Send => new Notice.Send(ReadTarget(), ReadPayloads()),
+            NoticeKind.Connected => new Notice.Connected(ReadInt64(), ReadString(), ReadOptionalString()),
+            NoticeKind.Disconnected => new Notice.Disconnected(ReadInt64(), ReadString()),
+            NoticeKind.Grouped => new Notice.Grouped(ReadInt64(), ReadString(), ReadString(), ReadByte() != 0),
+            NoticeKind.SetGroup => new Notice.SetGroup(
+                ReadString(),
+                ReadInt64(),
+                ReadString(),
+                ReadString(),
+                ReadByte() != 0
+            ),
+            NoticeKind.Close => new Notice.Close(ReadString(), ReadTarget(), ReadOptionalString()),
+            NoticeKind.Invoke => new Notice.Invoke(ReadString(), ReadInt64(), ReadString(), ReadPayloads()),
+            NoticeKind.Cancel => new Notice.Cancel(ReadString()),
+            NoticeKind.Reply => new Notice.Reply(ReadString(), ReadPayloads().FirstOrDefault(), ReadOptionalString()),
             NoticeKind.Serving => new Notice.Serving(),
             _ => null,
         };
 
-    private Target Target() =>
-        new(Long(), Kind(), Texts()) { Except = Texts() is { Length: > 0 } except ? [.. except] : null };
+    private Target ReadTarget() =>
+        new(ReadInt64(), ReadTargetKind(), ReadStrings())
+        {
+            Except = ReadStrings() is { Length: > 0 } except ? [.. except] : null,
+        };
 
-    private TargetKind Kind() =>
-        (TargetKind)Byte() is <= TargetKind.Connections and var kind ? kind : throw Malformed();
+    private TargetKind ReadTargetKind() =>
+        (TargetKind)ReadByte() is <= TargetKind.Connections and var kind ? kind : throw Malformed();
 
-    private Payload[] Forms()
+    private Payload[] ReadPayloads()
     {
-        var forms = new Payload[Count()];
-        for (var i = 0; i < forms.Length; i++)
-            forms[i] = new Payload(Text(), Take(Length()).ToArray());
-        return forms;
+        var payloads = new Payload[ReadCount()];
+        for (var i = 0; i < payloads.Length; i++)
+            payloads[i] = new Payload(ReadString(), Take(ReadLength()).ToArray());
+        return payloads;
     }
 
-    private string[] Texts()
+    private string[] ReadStrings()
     {
-        var texts = Count() is > 0 and var count ? new string[count] : [];
+        var texts = ReadCount() is > 0 and var count ? new string[count] : [];
         for (var i = 0; i < texts.Length; i++)
-            texts[i] = Text();
+            texts[i] = ReadString();
         return texts;
     }
 
-    private string Text() => OptionalText() ?? throw Malformed();
+    private string ReadString() => ReadOptionalString() ?? throw Malformed();
 
-    private string? OptionalText() =>
-        Length() is not -1 and var length ? new(MemoryMarshal.Cast<byte, char>(Take(2L * length))) : null;
+    private string? ReadOptionalString()
+    {
+        var length = ReadLength();
+        return length == -1 ? null : new(MemoryMarshal.Cast<byte, char>(Take(2L * length)));
+    }
 
-    /// <summary>Each element has a length of its own, so a wrong count cannot allocate much.</summary>
-    private int Count() =>
-        Length() is >= 0 and var count && count <= _rest.Length / sizeof(int) ? count : throw Malformed();
+    /// <summary>
+    /// Reads the length of a list. Each element takes at least four bytes, which limits the allocation for a corrupt
+    /// count.
+    /// </summary>
+    private int ReadCount()
+    {
+        var count = ReadLength();
+        if (count < 0 || count > _rest.Length / sizeof(int))
+            throw Malformed();
+        return count;
+    }
 
-    private int Length() => BinaryPrimitives.ReadInt32LittleEndian(Take(sizeof(int)));
+    private int ReadLength() => BinaryPrimitives.ReadInt32LittleEndian(Take(sizeof(int)));
 
-    private long Long() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
+    private long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
-    private byte Byte() => Take(1)[0];
+    private byte ReadByte() => Take(1)[0];
 
     private ReadOnlySpan<byte> Take(long length)
     {

@@ -20,26 +20,29 @@ internal enum NoticeKind : byte
     Serving = 10,
 }
 
-/// <summary>Encodes notices. Not thread-safe.</summary>
+/// <summary>
+/// Encodes notices. The private methods each append one field and return the writer. Not thread-safe.
+/// </summary>
 /// <remarks>
-/// Numbers are little-endian. Texts, byte strings and lists have a 32-bit length, which is -1 for null. Texts are UTF-16, because
-/// UTF-8 would give two group names with lone surrogates the same bytes. A later version may append fields.
+/// Numbers are little-endian. Texts, byte strings and lists have a 32-bit length, which is -1 for null. Texts are
+/// UTF-16, because UTF-8 would give two group names with lone surrogates the same bytes. A later version may append
+/// fields.
 /// </remarks>
 internal sealed class NoticeWriter
 {
-    private const int KeptBytes = 64 * 1024;
+    private const int RetainedBytes = 64 * 1024;
 
     private ArrayBufferWriter<byte> _buffer = new();
 
-    /// <summary>The result is valid until the next call.</summary>
+    /// <summary>Encodes a notice. The result is valid until the next call.</summary>
     public ReadOnlySpan<byte> Encode(Notice notice)
     {
-        if (_buffer.Capacity > KeptBytes)
+        if (_buffer.Capacity > RetainedBytes)
             _buffer = new();
         _buffer.ResetWrittenCount();
         _ = notice switch
         {
-            Notice.Send n => Kind(NoticeKind.Send).Target(n.Target).Forms(n.Forms),
+            Notice.Send n => Kind(NoticeKind.Send).Target(n.Target).Payloads(n.Forms),
             Notice.Connected n => Kind(NoticeKind.Connected).Long(n.Hub).Text(n.Connection).Text(n.User),
             Notice.Disconnected n => Kind(NoticeKind.Disconnected).Long(n.Hub).Text(n.Connection),
             Notice.Grouped n => Kind(NoticeKind.Grouped).Long(n.Hub).Text(n.Connection).Text(n.Group).Flag(n.IsMember),
@@ -50,11 +53,11 @@ internal sealed class NoticeWriter
                 .Text(n.Group)
                 .Flag(n.IsMember),
             Notice.Close n => Kind(NoticeKind.Close).Text(n.Call).Target(n.Target).Text(n.Reason),
-            Notice.Invoke n => Kind(NoticeKind.Invoke).Text(n.Call).Long(n.Hub).Text(n.Connection).Forms(n.Forms),
+            Notice.Invoke n => Kind(NoticeKind.Invoke).Text(n.Call).Long(n.Hub).Text(n.Connection).Payloads(n.Forms),
             Notice.Cancel n => Kind(NoticeKind.Cancel).Text(n.Call),
             Notice.Reply n => Kind(NoticeKind.Reply)
                 .Text(n.Call)
-                .Forms(n.Completion is null ? [] : [n.Completion])
+                .Payloads(n.Completion is null ? [] : [n.Completion])
                 .Text(n.Failure),
             Notice.Serving => Kind(NoticeKind.Serving),
             _ => throw new UnreachableException($"{notice.GetType().Name} has no encoding."),
@@ -80,11 +83,11 @@ internal sealed class NoticeWriter
         return this;
     }
 
-    private NoticeWriter Forms(Payload[] forms)
+    private NoticeWriter Payloads(Payload[] payloads)
     {
-        Length(forms.Length);
-        foreach (var form in forms)
-            Text(form.Protocol).Length(form.Bytes.Length).Raw(form.Bytes.Span);
+        Length(payloads.Length);
+        foreach (var payload in payloads)
+            Text(payload.Protocol).Length(payload.Bytes.Length).Raw(payload.Bytes.Span);
         return this;
     }
 

@@ -11,12 +11,14 @@ internal sealed class Payload(string protocol, ReadOnlyMemory<byte> bytes)
 
     public SerializedHubMessage Message => field ??= new([new SerializedMessage(Protocol, Bytes)]);
 
-    /// <summary>Null if the sender does not have that protocol.</summary>
-    public static Payload? In(string protocol, Payload[] forms)
+    /// <summary>
+    /// Returns the payload in the given protocol, or null if the sending node does not have that protocol.
+    /// </summary>
+    public static Payload? In(string protocol, Payload[] payloads)
     {
-        foreach (var form in forms)
-            if (form.Protocol == protocol)
-                return form;
+        foreach (var payload in payloads)
+            if (payload.Protocol == protocol)
+                return payload;
         return null;
     }
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.SignalR;
 
-/// <summary>What the names of a <see cref="Target"/> are. The numbers are part of the wire format.</summary>
+/// <summary>The meaning of the names in a <see cref="Target"/>. The numbers are part of the wire format.</summary>
 internal enum TargetKind : byte
 {
     All = 0,
@@ -9,10 +9,12 @@ internal enum TargetKind : byte
     Connections = 3,
 }
 
-/// <summary>Some connections of a hub, wherever they are.</summary>
+/// <summary>Selects connections of a hub, on any node.</summary>
 /// <param name="Hub">The hub's key.</param>
-/// <param name="Kind">What the names are.</param>
-/// <param name="Names">A connection that several of them match is a recipient once for each, as in SignalR itself.</param>
+/// <param name="Kind">Whether the target is all connections, or the names are groups, users or connection ids.</param>
+/// <param name="Names">
+/// The names. A connection that matches several receives the message once for each, as in SignalR itself.
+/// </param>
 internal readonly record struct Target(long Hub, TargetKind Kind, string[] Names)
 {
     /// <summary>Connection ids to leave out; null for none.</summary>

@@ -7,6 +7,7 @@ namespace Server;
 /// <summary>The users' accounts, in the same database as the chat.</summary>
 public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbContext(options)
 {
+    /// <summary>Selects SQLite or PostgreSQL from the connection string.</summary>
     public static void Use(DbContextOptionsBuilder options, string connection)
     {
         if (!connection.StartsWith("Data Source=", StringComparison.OrdinalIgnoreCase))
@@ -21,7 +22,10 @@ public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbCon
         options.UseSqlite(connection);
     }
 
-    /// <summary>EnsureCreated would do nothing once the chat's tables exist. Replace this with migrations when the model changes.</summary>
+    /// <summary>
+    /// Creates the missing account tables. EnsureCreated would do nothing once the chat's tables exist. Replace this
+    /// with migrations when the model changes.
+    /// </summary>
     public static void CreateTables(IServiceProvider services)
     {
         using var scope = services.CreateScope();

@@ -4,7 +4,7 @@ using Akka.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Server;
 
-// A node that the others have downed builds the application again, and rejoins.
+// If the other nodes down this node, ClusterHost builds the application again and the node rejoins.
 return await ClusterHost.RunAsync(args, args =>
 {
     var builder = WebApplication.CreateBuilder(args);
@@ -12,10 +12,11 @@ return await ClusterHost.RunAsync(args, args =>
         Accounts.Use(options, builder.Configuration.GetConnectionString("actorcluster")!)
     );
     builder.Services.AddDefaultIdentity<IdentityUser>().AddEntityFrameworkStores<Accounts>();
-    builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the cookies of all.
+    builder.Services.AddDataProtection().PersistKeysToCluster(); // Every node accepts the other nodes' cookies.
     builder.Services.AddRazorPages();
     builder.Services.AddHealthChecks().AddClusterNode();
-    builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub"); // An email address can change; this id cannot.
+    // Users are identified by their account id, because an email address can change.
+    builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = "sub");
     builder.Services.AddAkka("chat", akka =>
         akka.WithClusterReplica(builder.Configuration).WithPresence().WithChatRooms()
     );

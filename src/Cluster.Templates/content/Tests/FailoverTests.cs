@@ -9,7 +9,8 @@ public sealed class FailoverTests(ITestOutputHelper output)
     [Fact]
     public async Task A_message_survives_the_crash_of_its_node()
     {
-        await using var cluster = new TestCluster(output); // Its With and Services add your own filters, jobs and entities.
+        // Set TestCluster.With and TestCluster.Services to add your own filters, jobs and entities.
+        await using var cluster = new TestCluster(output);
         var nodes = await cluster.StartInOrderAsync("first", "second");
         await nodes[0].Rooms.JoinAsync("lobby", "ann");
         await nodes[0].Rooms.SayAsync("lobby", "ann", "before");
