@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorCluster.Chat;
 
-/// <summary>Public rooms, private rooms and direct conversations.</summary>
+/// <summary>The node feature that hosts chat rooms: public rooms, private rooms and direct conversations.</summary>
 internal sealed class ChatFeature(NodeState node, RoomServices rooms)
     : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
 {

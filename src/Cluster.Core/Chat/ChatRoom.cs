@@ -4,27 +4,35 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
 
-/// <summary>A chat room: who is in it, who may do what, and what its commands do. Knows no engine, no clock and no store.</summary>
-/// <remarks>Not thread-safe. The room's log is its journal; the state holds only what decisions need. Title and topic are nobody's condition, so they stand in the store alone.</remarks>
-/// <param name="key">As of <see cref="RoomKey"/>; it says who may come in.</param>
+/// <summary>
+/// The rules and state of a chat room: its members, their rights, and the effects of commands. It depends on no actor,
+/// clock or database.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. The history is in the journal; this state holds only what decisions need. No decision depends on
+/// the title or topic, so those are stored only in the database.
+/// </remarks>
+/// <param name="key">
+/// The room's key (see <see cref="RoomKey"/>). It determines the kind of room, and so who may join.
+/// </param>
 internal sealed class ChatRoom(string key = "") : IRoomRules
 {
-    /// <summary>Longest message, in UTF-16 code units; the empty text is legal.</summary>
+    /// <summary>The maximum length of a message, in UTF-16 code units. The empty text is allowed.</summary>
     public const int TextCharactersMax = 8000;
 
-    /// <summary>Most members of one room.</summary>
+    /// <summary>The maximum number of members.</summary>
     public const int MembersMax = 10_000;
 
     public const int TitleCharactersMax = 100;
     public const int TopicCharactersMax = 1_000;
 
-    /// <summary>Most people who are banned, and as many who are invited.</summary>
+    /// <summary>The maximum number of banned users, and also of invited users.</summary>
     public const int ListedMax = 10_000;
 
-    /// <summary>Most kinds of reactions to a message.</summary>
+    /// <summary>The maximum number of different emoji on a message.</summary>
     public const int ReactionsMax = 10;
 
-    /// <summary>Most people who react in one way.</summary>
+    /// <summary>The maximum number of users who react to a message with the same emoji.</summary>
     public const int ReactingMax = 100;
 
     private readonly RoomKind _kind = RoomKey.KindOf(key);
@@ -32,19 +40,22 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     private readonly HashSet<string> _banned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _blockers = new(StringComparer.Ordinal);
 
-    /// <summary>Each with who invited them.</summary>
+    /// <summary>The invited users, each with the sender of the invitation.</summary>
     private readonly Dictionary<string, string> _invited = new(StringComparer.Ordinal);
     private PinnedMessages _pinned = PinnedMessages.None;
 
-    /// <summary>Null unless it is a conversation of which a user was erased.</summary>
+    /// <summary>The erased users of a conversation; null for other rooms, and if no user was erased.</summary>
     private ErasedPartners? _erased;
 
-    /// <summary>The newest message since the last snapshot; 0 for none.</summary>
+    /// <summary>The sequence number of the newest message since the last snapshot; 0 for none.</summary>
     private long _lastMessage;
+
+    /// <summary>The user who created the room; null while the room does not exist.</summary>
     private string? _createdBy;
     private bool _isOwned;
     private bool _isClosed;
 
+    /// <summary>The messages that are still being streamed.</summary>
     public OpenMessages Open { get; } = new();
 
     int IRoomRules.Members => _members.Count;
@@ -67,82 +78,39 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     RoomDecision IRoomRules.Decide(RoomCommand command, long nowUnixMs) => Decide(command);
 
     /// <inheritdoc cref="IRoomRules.Decide" />
+    /// <remarks>
+    /// The first step that returns a decision wins, so their order determines which rejection a user gets.
+    /// </remarks>
     public RoomDecision Decide(RoomCommand command) =>
-        command switch
-        {
-            CreateCommand { Title.Length: > TitleCharactersMax }
-            or CreateCommand { Topic.Length: > TopicCharactersMax } => RoomRefusal.TextTooLong,
-            SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } =>
-                RoomRefusal.TextTooLong,
-            BlockCommand block => Block(block),
-            EraseCommand erase => RoomDecision.Of([
-                .. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase),
-            ]),
-            EndStreamCommand { How: StreamState.Stopped } stop => Stop(stop),
-            EndStreamCommand { How: StreamState.Interrupted } end => Open.End(end),
-            _ when _blockers.Count > 0 && IsBlocked(command) => RoomRefusal.Blocked,
-            CreateCommand or JoinCommand when _createdBy is null => Make(command),
-            SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User) => Say(
-                first,
-                new CreatedEvent(first.User)
-            ),
-            CreateCommand => RoomRefusal.RoomExists,
-            JoinCommand join => Join(join),
-            LeaveCommand leave => Leave(leave.User),
-            ManageCommand manage when manage.IsAdmin && _createdBy is not null => Manage(manage, RoomRole.Owner),
-            DeleteCommand delete when delete.IsAdmin && _createdBy is not null => Change(
-                delete,
-                new RoomMember(delete.User, 0, RoomRole.Owner)
-            ),
-            ReactCommand { IsAdmin: true, IsOff: true } react when _createdBy is not null => Change(
-                react,
-                new RoomMember(react.User, 0, RoomRole.Owner)
-            ),
-            PinCommand { IsAdmin: true } pin when _createdBy is not null && JoinedSeq(pin.User) == 0 => _isClosed
-                ? RoomRefusal.Closed
-                : Change(pin, new RoomMember(pin.User, 0, RoomRole.Owner)),
-            SayCommand { IsSystem: true } say when _createdBy is not null => _isClosed
-                ? RoomRefusal.Closed
-                : say.ToEvent(),
-            EditCommand { User: "" } edit when _createdBy is not null => _isClosed
-                ? RoomRefusal.Closed
-                : Change(edit, new RoomMember("", 0)),
-            SetDataCommand set when _createdBy is not null && MaySetData(set) => new DataSetEvent(
-                set.User,
-                set.Type,
-                set.Data
-            ),
-            SayCommand say when _erased?.IsAbsent(say.User) == true => Say(say, new JoinedEvent(say.User)),
-            _ when !_members.TryGetValue(command.User, out _) => RoomRefusal.NotInRoom,
-            ManageCommand manage => Manage(manage, _members[manage.User].Role),
-            DeleteCommand delete => Change(delete, _members[delete.User]),
-            _ when _isClosed => RoomRefusal.Closed,
-            SetDataCommand => RoomRefusal.NotAllowed,
-            SayCommand say => Say(say),
-            AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
-            EndStreamCommand end => Open.End(end),
-            ChangeCommand change => Change(change, _members[change.User]),
-            _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
-        };
+        CheckLengths(command)
+        ?? DecideDespiteBlock(command)
+        ?? CheckNotBlocked(command)
+        ?? DecideEntryOrExit(command)
+        ?? DecideWithoutMembership(command)
+        ?? DecideAsMember(command);
 
-    public IReadOnlyList<MemberChange> Apply(RoomEvent happened, long seq)
+    public IReadOnlyList<MemberChange> Apply(RoomEvent roomEvent, long seq)
     {
-        Open.Apply(happened, seq);
-        switch (happened)
+        Open.Apply(roomEvent, seq);
+        switch (roomEvent)
         {
             case CreatedEvent created:
-                (_createdBy, _isOwned) = (created.User, created.IsOwned);
+                _createdBy = created.User;
+                _isOwned = created.IsOwned;
                 return _kind == RoomKind.Direct
-                    ? [.. RoomKey.PeopleOf(key).Select(user => Set(user, seq, RoomRole.Member))]
-                    : [Set(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
+                    ? [.. RoomKey.PeopleOf(key).Select(user => SetMember(user, seq, RoomRole.Member))]
+                    : [SetMember(created.User, seq, created.IsOwned ? RoomRole.Owner : RoomRole.Member)];
             case JoinedEvent(var user):
                 _invited.Remove(user);
                 Succession.Joins(user);
-                return [Set(user, seq, _isOwned && _members.Count == 0 ? RoomRole.Owner : RoomRole.Member)];
+                return [SetMember(user, seq, _isOwned && _members.Count == 0 ? RoomRole.Owner : RoomRole.Member)];
             case LeftEvent(var user):
-                return Remove(user, isOwnWish: true);
+                return Remove(user, isVoluntary: true);
             case BlockedEvent(var user, var isOff):
-                _ = isOff ? _blockers.Remove(user) : _blockers.Add(user);
+                if (isOff)
+                    _blockers.Remove(user);
+                else
+                    _blockers.Add(user);
                 return [];
             case ErasedEvent erased when _kind == RoomKind.Direct:
                 return [(_erased ??= new(_members)).Apply(erased, seq)];
@@ -155,7 +123,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             case ManagedEvent managed:
                 return Apply(managed);
             default:
-                _pinned = _pinned.After(happened);
+                _pinned = _pinned.After(roomEvent);
                 return [];
         }
     }
@@ -188,7 +156,9 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
     /// <inheritdoc />
     public void Restore(RoomSnapshot snapshot)
     {
-        (_createdBy, _isOwned, _isClosed) = (snapshot.CreatedBy, snapshot.Charter.IsOwned, snapshot.Charter.IsClosed);
+        _createdBy = snapshot.CreatedBy;
+        _isOwned = snapshot.Charter.IsOwned;
+        _isClosed = snapshot.Charter.IsClosed;
         foreach (var member in snapshot.Members)
             _members[member.User] = member;
         _pinned = snapshot.State as PinnedMessages ?? PinnedMessages.None;
@@ -202,48 +172,182 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             (_erased = new(_members)).Restore(snapshot.Charter);
     }
 
-    private RoomDecision Say(SayCommand say, RoomEvent? first = null) =>
-        say.Found.Count < say.Files.Count ? RoomRefusal.NoSuchFile
-        : say.IsStreamed && Open.IsFullFor(say.User) ? RoomRefusal.TooManyOpen
-        : new RoomDecision(say.ToEvent()) { First = first };
+    // The steps of Decide return null to pass a command on. They use statements, because in a switch or conditional
+    // expression a null could be converted to an empty RoomDecision, which accepts the command.
+
+    /// <summary>Step 1: rejects a title, topic or text that is too long, whatever the room's state.</summary>
+    private static RoomDecision? CheckLengths(RoomCommand command)
+    {
+        var isTooLong = command switch
+        {
+            CreateCommand create => create
+                is { Title.Length: > TitleCharactersMax }
+                    or { Topic.Length: > TopicCharactersMax },
+            SayCommand { Text.Length: > TextCharactersMax } or EditCommand { Text.Length: > TextCharactersMax } => true,
+            _ => false,
+        };
+        if (isTooLong)
+            return RoomRefusal.TextTooLong;
+        return null;
+    }
+
+    /// <summary>
+    /// Step 2: decides the commands that must work even for a blocked user, and that do their own authorization.
+    /// </summary>
+    private RoomDecision? DecideDespiteBlock(RoomCommand command)
+    {
+        switch (command)
+        {
+            case BlockCommand block:
+                return Block(block);
+            case EraseCommand erase:
+                return RoomDecision.Of([.. _kind == RoomKind.Direct ? ErasePartner(erase) : EraseMember(erase)]);
+            case EndStreamCommand { How: StreamState.Stopped } stop:
+                return Stop(stop);
+            case EndStreamCommand { How: StreamState.Interrupted } end:
+                return Open.End(end);
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>Step 3: rejects the command of a user whom the other user of a conversation has blocked.</summary>
+    private RoomDecision? CheckNotBlocked(RoomCommand command)
+    {
+        if (_blockers.Count > 0 && IsBlocked(command))
+            return RoomRefusal.Blocked;
+        return null;
+    }
+
+    /// <summary>
+    /// Step 4: decides the commands that create, join or leave the room. A conversation's first message creates it.
+    /// </summary>
+    private RoomDecision? DecideEntryOrExit(RoomCommand command)
+    {
+        switch (command)
+        {
+            case CreateCommand or JoinCommand when _createdBy is null:
+                return Create(command);
+            case SayCommand first when _createdBy is null && RoomKey.IsConversationOf(key, first.User):
+                return Say(first, new CreatedEvent(first.User));
+            case CreateCommand:
+                return RoomRefusal.RoomExists;
+            case JoinCommand join:
+                return Join(join);
+            case LeaveCommand leave:
+                return Leave(leave.User);
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>
+    /// Step 5: decides the commands that are authorized by something other than plain membership: those of
+    /// administrators and of the system (the empty user), a permitted change of the room's data, and a message from an
+    /// erased id, which rejoins its conversation.
+    /// </summary>
+    private RoomDecision? DecideWithoutMembership(RoomCommand command)
+    {
+        var exists = _createdBy is not null;
+        switch (command)
+        {
+            case ManageCommand { IsAdmin: true } manage when exists:
+                return Manage(manage, RoomRole.Owner);
+            case DeleteCommand { IsAdmin: true } delete when exists:
+                return Change(delete, AsOwner(delete.User));
+            case ReactCommand { IsAdmin: true, IsOff: true } react when exists:
+                return Change(react, AsOwner(react.User));
+            case PinCommand { IsAdmin: true } pin when exists && JoinedSeq(pin.User) == 0:
+                return _isClosed ? RoomRefusal.Closed : Change(pin, AsOwner(pin.User));
+            case SayCommand { IsSystem: true } say when exists:
+                return _isClosed ? RoomRefusal.Closed : new RoomDecision(say.ToEvent());
+            case EditCommand { User: "" } edit when exists:
+                return _isClosed ? RoomRefusal.Closed : Change(edit, new RoomMember("", 0));
+            case SetDataCommand set when exists && MaySetData(set):
+                return new RoomDecision(new DataSetEvent(set.User, set.Type, set.Data));
+            case SayCommand say when _erased?.IsAbsent(say.User) == true:
+                return Say(say, new JoinedEvent(say.User));
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>
+    /// Step 6: requires a membership, and applies the command's own rule. In a closed room, members may only manage and
+    /// delete.
+    /// </summary>
+    private RoomDecision DecideAsMember(RoomCommand command)
+    {
+        if (!_members.TryGetValue(command.User, out var member))
+            return RoomRefusal.NotInRoom;
+        if (_isClosed && command is not (ManageCommand or DeleteCommand))
+            return RoomRefusal.Closed;
+        return command switch
+        {
+            ManageCommand manage => Manage(manage, member.Role),
+            SetDataCommand => RoomRefusal.NotAllowed, // Step 5 has accepted it for those who may.
+            SayCommand say => Say(say),
+            AppendCommand append => Open.WhyNotAppend(append.User, append.Of),
+            EndStreamCommand end => Open.End(end),
+            ChangeCommand change => Change(change, member),
+            _ => throw new System.Diagnostics.UnreachableException($"No rule for {command}."),
+        };
+    }
+
+    /// <summary>Returns the rights with which an administrator acts, whether or not they are a member.</summary>
+    private static RoomMember AsOwner(string user) => new(user, 0, RoomRole.Owner);
+
+    private RoomDecision Say(SayCommand say, RoomEvent? first = null)
+    {
+        if (say.Found.Count < say.Files.Count)
+            return RoomRefusal.NoSuchFile;
+        if (say.IsStreamed && Open.IsFullFor(say.User))
+            return RoomRefusal.TooManyOpen;
+        return new RoomDecision(say.ToEvent()) { First = first };
+    }
 
     private RoomDecision Stop(EndStreamCommand stop)
     {
-        var own = stop.IsAdmin ? new RoomMember(stop.User, 0, RoomRole.Owner) : _members.GetValueOrDefault(stop.User);
-        if (own is null || _createdBy is null)
+        var member = stop.IsAdmin ? AsOwner(stop.User) : _members.GetValueOrDefault(stop.User);
+        if (member is null || _createdBy is null)
             return RoomRefusal.NotInRoom;
-        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(own.User))
+        if (stop.Original is not { IsDeleted: false } message || stop.Of < ReadsFrom(member.User))
             return RoomRefusal.NoSuchMessage;
-        var may =
-            own.User == message.User
-            || own.User == stop.Asker
-            || own.Role >= RoomRole.Moderator
+        var mayStop =
+            member.User == message.User
+            || member.User == stop.Asker
+            || member.Role >= RoomRole.Moderator
             || _kind == RoomKind.Direct;
-        return may ? Open.End(stop) : RoomRefusal.NotAllowed;
+        return mayStop ? Open.End(stop) : RoomRefusal.NotAllowed;
     }
 
-    private RoomDecision Block(BlockCommand block) =>
-        RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User) ? RoomRefusal.NotAllowed
-        : _blockers.Contains(block.User) == block.IsOff ? new BlockedEvent(block.User, block.IsOff)
-        : default(RoomDecision);
+    private RoomDecision Block(BlockCommand block)
+    {
+        if (RoomKey.PeopleOf(key) is not [_, _] both || !both.Contains(block.User))
+            return RoomRefusal.NotAllowed;
+        var changesState = _blockers.Contains(block.User) == block.IsOff;
+        return changesState ? new BlockedEvent(block.User, block.IsOff) : default(RoomDecision);
+    }
 
     private bool IsBlocked(string user) =>
         _blockers.Count > 0 && RoomKey.IsConversationOf(key, user) && _blockers.Contains(RoomKey.OtherOf(key, user));
 
-    /// <summary>A blocked user may still read, and take back what they wrote.</summary>
+    /// <summary>
+    /// Returns whether a block forbids a command. A blocked user may still join an existing conversation to read it,
+    /// leave it, and remove their messages and reactions.
+    /// </summary>
     private bool IsBlocked(RoomCommand command) =>
         IsBlocked(command.User)
         && command is not (LeaveCommand or DeleteCommand or ReactCommand { IsOff: true })
         && (command is not JoinCommand || _createdBy is null);
 
-    private RoomDecision Make(RoomCommand command)
+    private RoomDecision Create(RoomCommand command)
     {
         var isDirect = _kind == RoomKind.Direct;
-        if (
-            isDirect
-                ? !RoomKey.PeopleOf(key).Contains(command.User)
-                : _kind == RoomKind.Private && command is JoinCommand
-        )
+        var needsInvitation = isDirect
+            ? !RoomKey.PeopleOf(key).Contains(command.User)
+            : _kind == RoomKind.Private && command is JoinCommand;
+        if (needsInvitation)
             return RoomRefusal.NotInvited;
         var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
         if (command is not CreateCommand create)
@@ -252,13 +356,14 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
     }
 
-    private bool MaySetData(SetDataCommand set) =>
-        set.IsAdmin
-        || (
-            !_isClosed
-            && _members.TryGetValue(set.User, out var own)
-            && (own.Role >= RoomRole.Moderator || _kind == RoomKind.Direct)
-        );
+    private bool MaySetData(SetDataCommand set)
+    {
+        if (set.IsAdmin)
+            return true;
+        if (_isClosed || !_members.TryGetValue(set.User, out var member))
+            return false;
+        return member.Role >= RoomRole.Moderator || _kind == RoomKind.Direct;
+    }
 
     private RoomDecision Join(JoinCommand join)
     {
@@ -267,10 +372,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         if (_erased?.IsAbsent(join.User) == true)
             return new JoinedEvent(join.User);
         var reopens = (_isClosed || _members.Count > 0) && Succession.Reclaims(join.User);
-        if (
-            _kind == RoomKind.Direct
-            || (_kind == RoomKind.Private && !join.IsAdmin && !reopens && !_invited.ContainsKey(join.User))
-        )
+        var mayEnterPrivate = join.IsAdmin || reopens || _invited.ContainsKey(join.User);
+        if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !mayEnterPrivate))
             return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User))
             return RoomRefusal.Removed;
@@ -287,10 +390,14 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             return default;
         if (_members.ContainsKey(user))
             return new RoomDecision(new LeftEvent(user)) { Then = Succession.AfterLeaveOf(user) };
-        return _invited.ContainsKey(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default; // The user declines.
+        // An invited user's leave declines the invitation.
+        return _invited.ContainsKey(user) ? new ManagedEvent(user, RoomAct.Remove, user, "") : default;
     }
 
-    /// <summary>What a released client knows comes as the usual events, before the one that it passes over.</summary>
+    /// <summary>
+    /// Returns the events that erase a user. The usual events of a leave come first, because released clients know
+    /// those and ignore <see cref="ErasedEvent"/>.
+    /// </summary>
     private IEnumerable<RoomEvent> EraseMember(EraseCommand erase)
     {
         var user = erase.User;
@@ -315,47 +422,20 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         yield return new ErasedEvent(user, erase.KeepsMembership(since: _lastMessage) ? erase.UpTo : 0);
     }
 
-    private RoomDecision Manage(ManageCommand manage, RoomRole own)
+    private RoomDecision Manage(ManageCommand manage, RoomRole role)
     {
-        var needed = manage.Act switch
+        var requiredRole = manage.Act switch
         {
             RoomAct.Invite => RoomRole.Member,
             RoomAct.Remove or RoomAct.Ban or RoomAct.Forgive or RoomAct.Title or RoomAct.Topic => RoomRole.Moderator,
             _ => RoomRole.Owner,
         };
-        var whom = _members.GetValueOrDefault(manage.Whom);
-        if (_kind == RoomKind.Direct || own < needed || whom?.Role > own)
+        var target = _members.GetValueOrDefault(manage.Whom);
+        if (_kind == RoomKind.Direct || role < requiredRole || target?.Role > role)
             return RoomRefusal.NotAllowed;
-        var (refusal, isNews) = manage.Act switch
-        {
-            RoomAct.Invite when _banned.Contains(manage.Whom) => (RoomRefusal.Removed, false),
-            RoomAct.Invite when _invited.Count >= ListedMax => (RoomRefusal.RoomFull, false),
-            RoomAct.Invite => (RoomRefusal.None, whom is null && (manage.Renews || !_invited.ContainsKey(manage.Whom))),
-            RoomAct.Ban when _banned.Count >= ListedMax => (RoomRefusal.RoomFull, false),
-            RoomAct.Ban => (RoomRefusal.None, !_banned.Contains(manage.Whom)),
-            RoomAct.Forgive => (_banned.Contains(manage.Whom) ? RoomRefusal.None : RoomRefusal.NobodyThere, true),
-            RoomAct.Remove => (
-                whom is null && !_invited.ContainsKey(manage.Whom) ? RoomRefusal.NobodyThere : RoomRefusal.None,
-                true
-            ),
-            RoomAct.Title => (
-                manage.Text.Length > TitleCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None,
-                true
-            ),
-            RoomAct.Topic => (
-                manage.Text.Length > TopicCharactersMax ? RoomRefusal.TextTooLong : RoomRefusal.None,
-                true
-            ),
-            RoomAct.Close => (RoomRefusal.None, !_isClosed),
-            RoomAct.Open => (RoomRefusal.None, _isClosed),
-            _ when whom is null => (RoomRefusal.NobodyThere, false),
-            _ when whom.Role == RoomRole.Owner
-                    && manage.Act != RoomAct.Owner
-                    && _members.Values.Count(m => m.Role == RoomRole.Owner) == 1 => (RoomRefusal.LastOwner, false),
-            _ => (RoomRefusal.None, whom.Role != RoleOf(manage.Act)),
-        };
-        if (refusal != RoomRefusal.None || !isNews)
-            return refusal;
+        var rejection = CheckManage(manage, target);
+        if (rejection != RoomRefusal.None || !ChangesState(manage, target))
+            return rejection;
         return manage.Act switch
         {
             RoomAct.Title or RoomAct.Topic => new ManagedEvent(manage.User, manage.Act, "", manage.Text),
@@ -374,6 +454,43 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
         };
     }
 
+    /// <summary>
+    /// Returns why the room's state or limits forbid an action that the user is authorized for.
+    /// <paramref name="target"/> is null if the action's target is not a member.
+    /// </summary>
+    private RoomRefusal CheckManage(ManageCommand manage, RoomMember? target) =>
+        manage.Act switch
+        {
+            RoomAct.Invite when _banned.Contains(manage.Whom) => RoomRefusal.Removed,
+            RoomAct.Invite when _invited.Count >= ListedMax => RoomRefusal.RoomFull,
+            RoomAct.Ban when _banned.Count >= ListedMax => RoomRefusal.RoomFull,
+            RoomAct.Forgive when !_banned.Contains(manage.Whom) => RoomRefusal.NobodyThere,
+            RoomAct.Remove when target is null && !_invited.ContainsKey(manage.Whom) => RoomRefusal.NobodyThere,
+            RoomAct.Title when manage.Text.Length > TitleCharactersMax => RoomRefusal.TextTooLong,
+            RoomAct.Topic when manage.Text.Length > TopicCharactersMax => RoomRefusal.TextTooLong,
+            RoomAct.Invite or RoomAct.Ban or RoomAct.Forgive or RoomAct.Remove => RoomRefusal.None,
+            RoomAct.Title or RoomAct.Topic or RoomAct.Close or RoomAct.Open => RoomRefusal.None,
+            // The remaining actions assign a role.
+            _ when target is null => RoomRefusal.NobodyThere,
+            _ when manage.Act != RoomAct.Owner && IsOnlyOwner(target) => RoomRefusal.LastOwner,
+            _ => RoomRefusal.None,
+        };
+
+    /// <summary>Returns whether an action that <see cref="CheckManage"/> allows needs an event.</summary>
+    private bool ChangesState(ManageCommand manage, RoomMember? target) =>
+        manage.Act switch
+        {
+            RoomAct.Invite => target is null && (manage.Renews || !_invited.ContainsKey(manage.Whom)),
+            RoomAct.Ban => !_banned.Contains(manage.Whom),
+            RoomAct.Forgive or RoomAct.Remove or RoomAct.Title or RoomAct.Topic => true,
+            RoomAct.Close => !_isClosed,
+            RoomAct.Open => _isClosed,
+            _ => target!.Role != RoleOf(manage.Act),
+        };
+
+    private bool IsOnlyOwner(RoomMember member) =>
+        member.Role == RoomRole.Owner && _members.Values.Count(other => other.Role == RoomRole.Owner) == 1;
+
     private IEnumerable<RoomEvent> WithdrawInvitationsBy(string user) =>
         _invited
             .Where(invited => invited.Value == user && invited.Key != user)
@@ -381,11 +498,11 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             .Order(StringComparer.Ordinal)
             .Select(invited => new ManagedEvent("", RoomAct.Remove, invited, ""));
 
-    private RoomDecision Change(ChangeCommand change, RoomMember own)
+    private RoomDecision Change(ChangeCommand change, RoomMember member)
     {
-        if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(own.User))
+        if (change.Original is not { IsDeleted: false } message || change.Of < ReadsFrom(member.User))
             return RoomRefusal.NoSuchMessage;
-        var isOwn = message.User == own.User;
+        var isOwn = message.User == member.User;
         ChangedEvent changed;
         switch (change)
         {
@@ -393,22 +510,19 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return RoomRefusal.StillOpen;
             case EditCommand edit when isOwn:
                 var data = edit.Data.Length > 0 ? edit.Data : message.Data;
-                changed = new EditedEvent(own.User, edit.Of, edit.Text) { Data = data };
+                changed = new EditedEvent(member.User, edit.Of, edit.Text) { Data = data };
                 return edit.Text == message.Text && data == message.Data ? default : changed;
-            case DeleteCommand delete when isOwn || own.Role >= RoomRole.Moderator:
-                return new DeletedEvent(own.User, delete.Of);
+            case DeleteCommand delete when isOwn || member.Role >= RoomRole.Moderator:
+                return new DeletedEvent(member.User, delete.Of);
             case ReactCommand react:
-                changed = new ReactedEvent(own.User, react.Of, react.Emoji, react.IsOff);
+                changed = new ReactedEvent(member.User, react.Of, react.Emoji, react.IsOff);
                 if (changed.Apply(message, 0) == message)
                     return default;
                 var same = message.Reactions.FirstOrDefault(r => r.Emoji == react.Emoji);
-                return
-                    !react.IsOff
-                    && (same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax)
-                    ? RoomRefusal.TooManyReactions
-                    : changed;
+                var isFull = same is null ? message.Reactions.Count >= ReactionsMax : same.Users.Count >= ReactingMax;
+                return !react.IsOff && isFull ? RoomRefusal.TooManyReactions : changed;
             case PinCommand pin:
-                return pin.Decide(_kind, own.Role, _pinned);
+                return pin.Decide(_kind, member.Role, _pinned);
             default:
                 return RoomRefusal.NotAllowed;
         }
@@ -427,7 +541,8 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 _banned.Add(managed.Whom);
                 var wasListed = _members.ContainsKey(managed.Whom) || _invited.ContainsKey(managed.Whom);
                 var changes = Remove(managed.Whom);
-                return wasListed ? changes : []; // Else anybody could notify anybody, by banning them over and over.
+                // Otherwise any user could flood another with notifications, by banning them repeatedly.
+                return wasListed ? changes : [];
             case RoomAct.Forgive:
                 _banned.Remove(managed.Whom);
                 return [];
@@ -438,7 +553,7 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
                 return [];
             default:
                 _isOwned |= managed.Act == RoomAct.Owner;
-                return [Set(managed.Whom, _members[managed.Whom].Since, RoleOf(managed.Act))];
+                return [SetMember(managed.Whom, _members[managed.Whom].Since, RoleOf(managed.Act))];
         }
     }
 
@@ -451,20 +566,20 @@ internal sealed class ChatRoom(string key = "") : IRoomRules
             _ => RoomRole.Member,
         };
 
-    private MemberChange Set(string user, long since, RoomRole role)
+    private MemberChange SetMember(string user, long since, RoomRole role)
     {
         _members[user] = new RoomMember(user, since, role);
         return new MemberChange(user, since, role);
     }
 
-    private IReadOnlyList<MemberChange> Remove(string user, bool isOwnWish = false)
+    private IReadOnlyList<MemberChange> Remove(string user, bool isVoluntary = false)
     {
-        var heir = Succession.HeirOf(user);
-        Succession.Leaves(user, isOwnWish);
+        var successor = Succession.HeirOf(user);
+        Succession.Leaves(user, isVoluntary);
         _invited.Remove(user);
         _members.Remove(user);
-        return heir is null
+        return successor is null
             ? [MemberChange.Gone(user)]
-            : [MemberChange.Gone(user), Set(heir.User, heir.Since, RoomRole.Owner)];
+            : [MemberChange.Gone(user), SetMember(successor.User, successor.Since, RoomRole.Owner)];
     }
 }

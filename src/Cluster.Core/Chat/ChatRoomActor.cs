@@ -7,7 +7,11 @@ using Akka.Event;
 
 namespace ActorCluster.Chat;
 
-/// <summary>The actor of a public room, a private room or a direct conversation. It adds streamed messages to what all rooms do.</summary>
+/// <summary>
+/// The actor of a public room, a private room or a direct conversation. It adds streamed messages to
+/// <see cref="RoomActor"/>: it keeps their drafts, broadcasts each piece, and interrupts messages whose writers have
+/// timed out.
+/// </summary>
 internal sealed class ChatRoomActor : RoomActor, IWithTimers
 {
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(1);
@@ -26,6 +30,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         _room = room;
     }
 
+    /// <summary>Akka.NET sets this when it creates the actor.</summary>
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props PropsOf(string room, RoomOwnerSetup setup) =>
@@ -40,27 +45,27 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                     Append(call, sender, mayLoad: true);
                 break;
             case Loaded loaded:
-                Take(loaded);
+                HandleLoaded(loaded);
                 break;
             case Saved saved:
-                _drafts?.Stored(saved.Of, saved.Draft);
+                _drafts?.Stored(saved.MessageSeq, saved.Draft);
                 Outbox.Answer(saved.Caller, saved.Answer);
                 break;
             case DraftWanted wanted:
                 if (_drafts?.Find(wanted.Of) is { } draft)
-                    Outbox.Broadcast(WholeOf(wanted.Of, draft));
+                    Outbox.Broadcast(WholeTextSignal(wanted.Of, draft));
                 break;
             case EntitySubscribe when _drafts is not null:
                 base.Serve(message, sender);
-                foreach (var (of, open) in _drafts.Loaded)
-                    Outbox.Broadcast(WholeOf(of, open with { Text = "" }) with { IsReminder = true });
+                foreach (var (messageSeq, open) in _drafts.Loaded)
+                    Outbox.Broadcast(WholeTextSignal(messageSeq, open with { Text = "" }) with { IsReminder = true });
                 break;
             case Review:
                 ReviewDrafts();
                 break;
             default:
                 base.Serve(message, sender);
-                BeginDrafts();
+                StartTrackingDrafts();
                 break;
         }
     }
@@ -68,17 +73,17 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
     protected override void OnRecovered()
     {
         base.OnRecovered();
-        BeginDrafts();
+        StartTrackingDrafts();
         if (_drafts is null)
             return;
-        foreach (var of in _room.Open.Authors.Keys)
-            Load(of, null, ActorRefs.Nobody);
+        foreach (var messageSeq in _room.Open.Authors.Keys)
+            Load(messageSeq, null, ActorRefs.Nobody);
     }
 
     protected override RoomCommand WithMemory(RoomCommand found) =>
         found is EndStreamCommand end ? end with { Draft = end.Draft.OrNewer(_drafts?.Find(end.Of)) } : found;
 
-    private void BeginDrafts()
+    private void StartTrackingDrafts()
     {
         if (_drafts is not null || _room.Open.Authors.Count == 0)
             return;
@@ -86,6 +91,7 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         Timers.StartPeriodicTimer(nameof(Review), Review.Instance, s_reviewEvery);
     }
 
+    /// <summary>Interrupts overdue messages, and stops the timer once no message is open.</summary>
     private void ReviewDrafts()
     {
         if (_room.Open.Authors.Count == 0)
@@ -100,33 +106,36 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         else
         {
             // The lookup would not find a message that is yet to be committed.
-            foreach (var of in _drafts!.Review().Where(of => of <= LastSequenceNr))
-                ActOnMessage(new EndStreamCommand("", of, StreamState.Interrupted));
+            foreach (var messageSeq in _drafts!.Review().Where(messageSeq => messageSeq <= LastSequenceNr))
+                ActOnMessage(new EndStreamCommand("", messageSeq, StreamState.Interrupted));
         }
     }
 
+    /// <summary>
+    /// Appends a piece to a draft. If <paramref name="mayLoad"/> is set, it may first load the draft from the database
+    /// and then run again.
+    /// </summary>
     private void Append(RoomCall call, IActorRef caller, bool mayLoad)
     {
         var append = (AppendCommand)call.Command;
-        var refusal = append.Of > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
+        var rejection = append.Of > LastSequenceNr ? RoomRefusal.NotOpen : _room.Decide(append).Refusal;
         var before = _drafts?.Find(append.Of);
-        if (refusal == RoomRefusal.None && before is not null)
-            refusal = _drafts!.Append(append);
+        if (rejection == RoomRefusal.None && before is not null)
+            rejection = _drafts!.Append(append);
 
-        // A former owner may have stored and acknowledged the missing piece.
-        if (
-            mayLoad
-            && (refusal == RoomRefusal.None ? before is null : refusal == RoomRefusal.WrongPiece && append.IsStored)
-        )
+        // The room's previous actor may have stored and acknowledged the missing piece.
+        var isNotLoaded = rejection == RoomRefusal.None && before is null;
+        var mayLackStoredPiece = rejection == RoomRefusal.WrongPiece && append.IsStored;
+        if (mayLoad && (isNotLoaded || mayLackStoredPiece))
         {
             Load(append.Of, call, caller);
             return;
         }
 
-        var answer = new EntityAnswer(call.Number, new RoomReply(refusal, 0, 0));
-        if (refusal != RoomRefusal.None)
+        var reply = new EntityAnswer(call.Number, new RoomReply(rejection, 0, 0));
+        if (rejection != RoomRefusal.None)
         {
-            ReplyAfterConfirmation(caller, answer);
+            ReplyAfterConfirmation(caller, reply);
             return;
         }
 
@@ -134,22 +143,22 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         if (!ReferenceEquals(draft, before))
             Outbox.Broadcast(new DraftChanged(Key, append.Of, LastSequenceNr, append.Piece));
         if (append.IsStored && !_drafts.IsStored(append.Of))
-            Save(new Saved(append.Of, draft, caller, answer));
+            Save(new Saved(append.Of, draft, caller, reply));
         else
-            Outbox.Answer(caller, answer);
+            Outbox.Answer(caller, reply);
     }
 
-    private void Load(long of, RoomCall? call, IActorRef caller) =>
+    private void Load(long messageSeq, RoomCall? call, IActorRef caller) =>
         _setup
-            .Journal.Drafts.FindAsync(Key, of)
+            .Journal.Drafts.FindAsync(Key, messageSeq)
             .PipeTo(
                 Self,
                 Self,
-                rows => new Loaded(of, call, caller) { Draft = rows is [var row] ? row : Draft.Empty },
-                cause => new Loaded(of, call, caller) { Cause = cause }
+                rows => new Loaded(messageSeq, call, caller) { Draft = rows is [var row] ? row : Draft.Empty },
+                cause => new Loaded(messageSeq, call, caller) { Cause = cause }
             );
 
-    private void Take(Loaded loaded)
+    private void HandleLoaded(Loaded loaded)
     {
         if (loaded.Cause is { } cause)
         {
@@ -158,17 +167,20 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
             return;
         }
 
-        var before = _drafts?.Find(loaded.Of);
-        _drafts?.Stored(loaded.Of, loaded.Draft);
-        if (_drafts?.Find(loaded.Of) is { Version: > 0 } draft && draft != before)
-            Outbox.Broadcast(WholeOf(loaded.Of, draft));
+        var before = _drafts?.Find(loaded.MessageSeq);
+        _drafts?.Stored(loaded.MessageSeq, loaded.Draft);
+        if (_drafts?.Find(loaded.MessageSeq) is { Version: > 0 } draft && draft != before)
+            Outbox.Broadcast(WholeTextSignal(loaded.MessageSeq, draft));
         if (loaded.Call is { } call)
             Append(call, loaded.Caller, mayLoad: false);
     }
 
     private void Save(Saved saved)
     {
-        var work = new StatementWork(_setup.Journal.Drafts.Save(Key, saved.Of, saved.Draft), CancellationToken.None);
+        var work = new StatementWork(
+            _setup.Journal.Drafts.Save(Key, saved.MessageSeq, saved.Draft),
+            CancellationToken.None
+        );
         JournalStore
             .Of(Context.System)
             .WriteAsync(work)
@@ -179,16 +191,17 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
                 cause =>
                     saved with
                     {
-                        Of = 0,
+                        MessageSeq = 0,
                         Answer = EntityAnswer.Failed(saved.Answer.Number, EntityFailure.OfStore(cause)),
                     }
             );
     }
 
-    private DraftChanged WholeOf(long of, Draft draft) =>
-        new(Key, of, LastSequenceNr, new Piece(draft.Version, Keep: 0, draft.Text));
+    private DraftChanged WholeTextSignal(long messageSeq, Draft draft) =>
+        new(Key, messageSeq, LastSequenceNr, new Piece(draft.Version, Keep: 0, draft.Text));
 
-    private sealed record Loaded(long Of, RoomCall? Call, IActorRef Caller)
+    /// <summary>The result of reading a draft from the database, with the call that waits for it, if any.</summary>
+    private sealed record Loaded(long MessageSeq, RoomCall? Call, IActorRef Caller)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression
     {
@@ -197,8 +210,8 @@ internal sealed class ChatRoomActor : RoomActor, IWithTimers
         public Exception? Cause { get; init; }
     }
 
-    /// <summary>A draft was written; <c>Of</c> is 0 if that has failed.</summary>
-    private sealed record Saved(long Of, Draft Draft, IActorRef Caller, EntityAnswer Answer)
+    /// <summary>The result of writing a draft. The message's sequence number is 0 if the write failed.</summary>
+    private sealed record Saved(long MessageSeq, Draft Draft, IActorRef Caller, EntityAnswer Answer)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 

@@ -8,36 +8,38 @@ using Akka.Cluster.Sharding;
 
 namespace ActorCluster.Chat;
 
-/// <summary>The chat rooms of a cluster, as sharded actors.</summary>
+/// <summary>The shard region that hosts the actors of chat rooms.</summary>
 internal static class ChatRoomRegion
 {
-    /// <summary>Name of the entity type.</summary>
+    /// <summary>The name of the entity type.</summary>
     public const string TypeName = "room";
 
-    /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
+    /// <summary>All nodes must use the same number, for the whole lifetime of a cluster.</summary>
     public const int Shards = LiveOptions.RoomShards;
 
-    private static readonly HashCodeMessageExtractor Extractor = HashCodeMessageExtractor.Create(Shards, message =>
+    private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>
         (message as IEntityMessage)?.Key
     );
 
     public static bool Has(string key) => RoomKey.KindOf(key) is RoomKind.Public or RoomKind.Private or RoomKind.Direct;
 
-    public static string ShardOf(string room) => Extractor.ShardId(room, null);
+    public static string ShardOf(string room) => s_extractor.ShardId(room, null);
 
-    /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
+    /// <summary>
+    /// Starts this node's region, or its proxy if the node lacks the role. Call it once the node is a member.
+    /// </summary>
     public static Task<IActorRef> StartAsync(
         ActorSystem system,
         RegionPlan plan,
         RoomSettings settings,
-        RoomOwnerSetup owners,
+        RoomOwnerSetup actorSetup,
         IShardAllocationStrategy? placement = null
     ) =>
         ShardRegions.StartAsync(
             system,
             plan,
-            room => ChatRoomActor.PropsOf(room, owners),
-            Extractor,
+            room => ChatRoomActor.PropsOf(room, actorSetup),
+            s_extractor,
             settings.PassivateAfter,
             StopEntity.Instance,
             placement

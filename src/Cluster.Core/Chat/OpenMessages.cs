@@ -3,42 +3,53 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
 
-/// <summary>The messages of a chat room that are still being written, and the rules for adding to them and ending them.</summary>
+/// <summary>
+/// The messages of a chat room that are still being streamed, and the rules for appending to them and ending them.
+/// </summary>
 internal sealed class OpenMessages
 {
     public const int Max = 256;
 
-    /// <summary>No one user can keep an assistant from answering.</summary>
+    /// <summary>
+    /// This is below <see cref="Max"/>, so that a single user cannot keep an assistant from streaming its reply.
+    /// </summary>
     public const int PerAuthorMax = 200;
 
     private readonly Dictionary<long, string> _authors = [];
 
-    /// <summary>By sequence number.</summary>
+    /// <summary>The author of each open message, by its sequence number.</summary>
     public IReadOnlyDictionary<long, string> Authors => _authors;
 
     public bool IsFullFor(string user) =>
         _authors.Count >= Max || _authors.Values.Count(author => author == user) >= PerAuthorMax;
 
-    /// <summary>For a user who may speak in the room.</summary>
-    public RoomRefusal WhyNotAppend(string user, long of) =>
-        !_authors.TryGetValue(of, out var author) ? RoomRefusal.NotOpen
-        : author == user ? RoomRefusal.None
-        : RoomRefusal.NotAllowed;
+    /// <summary>
+    /// Returns why a user who may post in the room cannot append to a message, or <see cref="RoomRefusal.None"/>.
+    /// </summary>
+    public RoomRefusal WhyNotAppend(string user, long of)
+    {
+        if (!_authors.TryGetValue(of, out var author))
+            return RoomRefusal.NotOpen;
+        return author == user ? RoomRefusal.None : RoomRefusal.NotAllowed;
+    }
 
-    /// <summary>For the writer, the room itself, or a user who may stop the message. A retry has no effect.</summary>
+    /// <summary>
+    /// Decides on ending a message, for its writer, the room itself, or a user who may stop it. A retry has no effect.
+    /// </summary>
     public RoomDecision End(EndStreamCommand end)
     {
         var isByWriter = end is { How: not StreamState.Stopped, User.Length: > 0 };
         if (!_authors.TryGetValue(end.Of, out var author))
-            return !isByWriter || (end.Original?.Stream == end.How && end.Original.User == end.User)
-                ? RoomRefusal.None
-                : RoomRefusal.NotOpen;
+        {
+            var isRetry = end.Original?.Stream == end.How && end.Original.User == end.User;
+            return !isByWriter || isRetry ? RoomRefusal.None : RoomRefusal.NotOpen;
+        }
         if (isByWriter && (end.User != author || end.Draft.Outranks(end.Version)))
             return RoomRefusal.NotAllowed;
         if (isByWriter && end.Version != end.Draft.Version)
             return RoomRefusal.WrongPiece;
 
-        // The retention or an erasure may have taken the message.
+        // The retention or an erasure may have deleted the message, which then ends without a text.
         var ended = new EditedEvent(author, end.Of, Text: null) { Stream = end.How };
         return end.Original is { IsDeleted: false } message
             ? ended with
@@ -49,11 +60,11 @@ internal sealed class OpenMessages
             : ended;
     }
 
-    public void Apply(RoomEvent happened, long seq)
+    public void Apply(RoomEvent roomEvent, long seq)
     {
-        if (happened is SaidEvent { Stream: StreamState.Open })
-            _authors[seq] = happened.User;
-        else if (happened is ChangedEvent { EndsStream: true } end)
+        if (roomEvent is SaidEvent { Stream: StreamState.Open })
+            _authors[seq] = roomEvent.User;
+        else if (roomEvent is ChangedEvent { EndsStream: true } end)
             _authors.Remove(end.Of);
     }
 

@@ -7,16 +7,22 @@ using Google.Protobuf;
 
 namespace ActorCluster.Chat;
 
-/// <summary>Pins a message, or unpins it. Moderators and owners may, and in a direct conversation both users.</summary>
+/// <summary>
+/// Pins a message or, with <c>IsOff</c>, unpins it. Moderators and owners may do so, and in a direct conversation both
+/// users.
+/// </summary>
 internal sealed record PinCommand(string User, long Of, bool IsOff = false) : ChangeCommand(User, Of)
 {
     public override uint Mark => MarkOf(IsOff ? "unpin" : "pin", number: Of);
 
-    /// <summary>For a message that exists and that the user may read.</summary>
-    public RoomDecision Decide(RoomKind kind, RoomRole role, PinnedMessages pinned) =>
-        role < RoomRole.Moderator && kind != RoomKind.Direct && !IsAdmin ? RoomRefusal.NotAllowed
-        : pinned.Seqs.Contains(Of) == IsOff ? new PinnedEvent(User, Of, IsOff)
-        : default(RoomDecision);
+    /// <summary>Decides on the command, given that the message exists and the user may read it.</summary>
+    public RoomDecision Decide(RoomKind kind, RoomRole role, PinnedMessages pinned)
+    {
+        if (role < RoomRole.Moderator && kind != RoomKind.Direct && !IsAdmin)
+            return RoomRefusal.NotAllowed;
+        var changesState = pinned.Seqs.Contains(Of) == IsOff;
+        return changesState ? new PinnedEvent(User, Of, IsOff) : default(RoomDecision);
+    }
 }
 
 /// <summary>The user pinned a message, or unpinned it.</summary>
@@ -30,13 +36,16 @@ internal sealed record PinnedEvent(string User, long Of, bool IsOff) : RoomEvent
 /// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>
 internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
 {
-    /// <summary>One more replaces the oldest pin. A rejection would be a dead end once retention has removed pinned messages.</summary>
+    /// <summary>
+    /// A further pin replaces the oldest. It is not rejected, because pins of messages that the retention has deleted
+    /// could never be removed.
+    /// </summary>
     public const int Max = 50;
 
     public static readonly PinnedMessages None = new([]);
 
-    public PinnedMessages After(RoomEvent happened) =>
-        happened switch
+    public PinnedMessages After(RoomEvent roomEvent) =>
+        roomEvent switch
         {
             PinnedEvent { IsOff: false } pinned => new([.. Seqs.TakeLast(Max - 1), pinned.Of]),
             PinnedEvent unpinned => new(Seqs.Remove(unpinned.Of)),
@@ -66,7 +75,7 @@ internal sealed class PinCodec : IRoomCodec
         codecs.State("room.pins.v1", Write, Read);
     }
 
-    /// <summary>One varint for each pin.</summary>
+    /// <summary>Writes one varint for each pin.</summary>
     private static ByteString Write(PinnedMessages pinned)
     {
         using var bytes = new MemoryStream();

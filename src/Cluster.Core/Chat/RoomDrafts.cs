@@ -3,28 +3,34 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
 
-/// <summary>The drafts of a room's open messages in its owner's memory, and when each writer was last heard. Not thread-safe.</summary>
+/// <summary>
+/// The drafts of a room's streamed messages in its actor's memory, and when each writer last sent a piece. Not
+/// thread-safe.
+/// </summary>
 internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
 {
-    /// <summary>Longer than a failover takes, so that another node's job can take a message over.</summary>
+    /// <summary>
+    /// A message is interrupted after this long without a piece. It is longer than a failover takes, so that a job on
+    /// another node can take the message over.
+    /// </summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(30);
 
     public static readonly TimeSpan OpenMax = TimeSpan.FromHours(1);
 
     private readonly Dictionary<long, Entry> _entries = [];
 
-    /// <summary>Those that were read from the database.</summary>
-    public IEnumerable<(long Of, Draft Draft)> Loaded =>
+    /// <summary>The drafts of open messages that have been loaded from the database.</summary>
+    public IEnumerable<(long MessageSeq, Draft Draft)> Loaded =>
         _entries
             .Where(open => open.Value.Draft is not null && IsOpen(open.Key))
             .Select(open => (open.Key, open.Value.Draft!));
 
-    /// <summary>Null if it was not read from the database yet, or has ended.</summary>
+    /// <summary>Returns a message's draft; null if it has not been loaded yet, or the message has ended.</summary>
     public Draft? Find(long of) => IsOpen(of) ? _entries.GetValueOrDefault(of)?.Draft : null;
 
     public bool IsStored(long of) => EntryOf(of) is var entry && entry.Draft?.Version <= entry.StoredVersion;
 
-    /// <summary>Takes in what the database has.</summary>
+    /// <summary>Records a draft that was read from or written to the database.</summary>
     public void Stored(long of, Draft draft)
     {
         if (!IsOpen(of))
@@ -34,7 +40,7 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         entry.StoredVersion = Math.Max(entry.StoredVersion, draft.Version);
     }
 
-    /// <summary>For a loaded draft, and a user who may add to it.</summary>
+    /// <summary>Appends a piece. The draft must be loaded, and the user must be allowed to append to it.</summary>
     public RoomRefusal Append(AppendCommand append)
     {
         var entry = EntryOf(append.Of);
@@ -45,24 +51,24 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         if (draft.Text.Length > Draft.CharactersMax)
             return RoomRefusal.TextTooLong;
         entry.Draft = draft;
-        entry.HeardAt = time.GetTimestamp();
+        entry.LastPieceAt = time.GetTimestamp();
         return RoomRefusal.None;
     }
 
-    /// <summary>No writer could be heard until now.</summary>
+    /// <summary>Restarts the timeouts of all writers, because their pieces could not be accepted until now.</summary>
     public void ExcuseSilence()
     {
         foreach (var entry in _entries.Values)
-            entry.HeardAt = time.GetTimestamp();
+            entry.LastPieceAt = time.GetTimestamp();
     }
 
     /// <summary>Forgets the messages that have ended, and returns those that are to be interrupted.</summary>
     public List<long> Review()
     {
-        foreach (var of in _entries.Keys)
+        foreach (var messageSeq in _entries.Keys)
         {
-            if (!IsOpen(of))
-                _entries.Remove(of);
+            if (!IsOpen(messageSeq))
+                _entries.Remove(messageSeq);
         }
 
         return
@@ -73,19 +79,19 @@ internal sealed class RoomDrafts(ChatRoom room, TimeProvider time)
         ];
     }
 
-    private bool IsOpen(long of) => room.Open.Authors.ContainsKey(of);
+    private bool IsOpen(long messageSeq) => room.Open.Authors.ContainsKey(messageSeq);
 
     private bool IsOverdue(Entry entry) =>
-        time.GetElapsedTime(entry.HeardAt) > SilenceMax || time.GetElapsedTime(entry.KnownSince) > OpenMax;
+        time.GetElapsedTime(entry.LastPieceAt) > SilenceMax || time.GetElapsedTime(entry.KnownSince) > OpenMax;
 
-    private Entry EntryOf(long of) =>
-        _entries.TryGetValue(of, out var entry) ? entry : _entries[of] = new Entry(time.GetTimestamp());
+    private Entry EntryOf(long messageSeq) =>
+        _entries.TryGetValue(messageSeq, out var entry) ? entry : _entries[messageSeq] = new Entry(time.GetTimestamp());
 
     private sealed class Entry(long now)
     {
         public long KnownSince { get; } = now;
 
-        public long HeardAt { get; set; } = now;
+        public long LastPieceAt { get; set; } = now;
 
         public Draft? Draft { get; set; }
 

@@ -6,33 +6,40 @@ using Akka.Actor;
 
 namespace ActorCluster.Chat;
 
-/// <summary>A room that a node makes for itself alone before it takes others in. What a process does for the first time takes it seconds, and people in a room that has just moved here would wait for it.</summary>
+/// <summary>
+/// Exercises a temporary room before the node hosts real ones. Code takes seconds the first time that a process runs
+/// it, and the users of a room that has just moved here would otherwise wait for that.
+/// </summary>
 internal static class RoomWarmUp
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Writes, saves, reads and deletes the room. Returns when that is over, however it went: that the store is away is told elsewhere.</summary>
-    /// <param name="system">A system with <see cref="JournalSetup"/>.</param>
-    /// <param name="room">A name that nobody else gives a room.</param>
-    /// <param name="journal">As the rooms of this node use it.</param>
+    /// <summary>
+    /// Writes, snapshots, recovers and deletes the room. It never fails, because other checks report an unavailable
+    /// database.
+    /// </summary>
+    /// <param name="system">A system that <see cref="JournalSetup"/> has configured.</param>
+    /// <param name="room">A key that no other room has.</param>
+    /// <param name="journal">The journal that this node's rooms use.</param>
     public static async Task RunAsync(ActorSystem system, string room, RoomJournal journal)
     {
         try
         {
-            using var over = new CancellationTokenSource(Patience);
-            await LiveAsync(SnapshotRule.TailMax / 4, over.Token).ConfigureAwait(false); // Ends with a snapshot.
-            await LiveAsync(1, over.Token).ConfigureAwait(false);
-            await LiveAsync(1, over.Token).ConfigureAwait(false); // The first that reads a snapshot and an event behind it.
+            using var timeout = new CancellationTokenSource(s_timeout);
+            await RunActorAsync(SnapshotRule.TailMax / 4, timeout.Token).ConfigureAwait(false); // Ends with a snapshot.
+            await RunActorAsync(1, timeout.Token).ConfigureAwait(false);
+            await RunActorAsync(1, timeout.Token).ConfigureAwait(false); // Recovers from a snapshot and a later event.
         }
         catch (Exception)
         {
-            // The store is away, or the machine is busy.
+            // The database is unavailable, or the machine is busy.
         }
         try
         {
-            using var over = new CancellationTokenSource(Patience);
+            using var timeout = new CancellationTokenSource(s_timeout);
             var store = JournalStore.Of(system);
-            // In this order: the last snapshot may be under way, and is saved with its event or not at all.
+            // Events are deleted first: the last snapshot may still be in flight, and is saved only if its event
+            // exists.
             (string Table, string Key)[] tables =
             [
                 (JournalSchema.Journal, "persistence_id"),
@@ -48,19 +55,20 @@ internal static class RoomWarmUp
                                 ("id", RoomJournal.IdOf(room))
                             )),
                         ],
-                        over.Token
+                        timeout.Token
                     )
                 )
                 .ConfigureAwait(false);
         }
         catch (Exception)
         {
-            // What is left is deleted after the next start.
+            // Remaining rows are deleted after the next start.
         }
 
-        async Task LiveAsync(int messages, CancellationToken over)
+        // Starts the room's actor, posts messages, queries the room and stops the actor.
+        async Task RunActorAsync(int messages, CancellationToken timeout)
         {
-            var owner = system.ActorOf(
+            var actor = system.ActorOf(
                 ChatRoomActor.PropsOf(room, new RoomOwnerSetup(journal, new EventRetention(TimeSpan.Zero, 0)))
             );
             try
@@ -69,14 +77,15 @@ internal static class RoomWarmUp
                 await Task.WhenAll(
                         Enumerable
                             .Range(1, messages + 1)
-                            .Select(number => owner.Ask<EntityAnswers>(Call(client, number), over))
+                            .Select(number => actor.Ask<EntityAnswers>(Call(client, number), timeout))
                     )
                     .ConfigureAwait(false);
-                await owner.Ask<EntityAnswers>(new RoomQuery(room, 0, ""), over).ConfigureAwait(false);
+                await actor.Ask<EntityAnswers>(new RoomQuery(room, 0, ""), timeout).ConfigureAwait(false);
             }
             finally
             {
-                await owner.GracefulStop(Patience, StopEntity.Instance).ConfigureAwait(false); // Else it could write after all was deleted.
+                // Wait for the stop, or the actor could write after its rows were deleted.
+                await actor.GracefulStop(s_timeout, StopEntity.Instance).ConfigureAwait(false);
             }
         }
 

@@ -3,41 +3,59 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Chat;
 
-/// <summary>What becomes of roles when members go and come back. Its events have no user: the room does them.</summary>
+/// <summary>
+/// The rules for roles when members leave and rejoin, such as who becomes the next owner. Its events have an empty
+/// user, because the room itself causes them.
+/// </summary>
 /// <remarks>
-/// Replay makes any heir the owner and any newcomer a member, as stored rooms require. So this only watches the replay, and corrects it by
-/// further events when a command is decided. Not thread-safe.
+/// The replay makes any successor the owner and any newcomer a plain member, and that must not change for stored rooms.
+/// So this class only observes the replay, and corrects its result by further events when a command is decided. Not
+/// thread-safe.
 /// </remarks>
-/// <param name="members">The room's.</param>
+/// <param name="members">The room's members.</param>
 internal sealed class Succession(Dictionary<string, RoomMember> members)
 {
     private readonly HashSet<string> _formerGuests = new(StringComparer.Ordinal);
 
-    /// <summary>Who left the room with no owner, or with guests alone; empty for nobody.</summary>
+    /// <summary>The owner who left the room empty, or with only guests; empty for none.</summary>
     private string _lastOwner = "";
 
-    /// <summary>The member who becomes the owner if this one goes: the highest role, then the earliest. Null if none is needed or there.</summary>
-    public RoomMember? HeirOf(string user) =>
-        members.GetValueOrDefault(user)?.Role != RoomRole.Owner
-        || members.Values.Any(other => other.User != user && other.Role == RoomRole.Owner)
-            ? null
-            : members.Values.Where(other => other.User != user).MinBy(other => (-(int)other.Role, other.Since));
+    /// <summary>
+    /// Returns the member who becomes the owner if this user leaves: the one with the highest role, then the earliest
+    /// join. Returns null if no successor is needed or available.
+    /// </summary>
+    public RoomMember? HeirOf(string user)
+    {
+        if (members.GetValueOrDefault(user)?.Role != RoomRole.Owner)
+            return null;
+        if (members.Values.Any(other => other.User != user && other.Role == RoomRole.Owner))
+            return null;
+        return members.Values.Where(other => other.User != user).MinBy(other => (-(int)other.Role, other.Since));
+    }
 
-    /// <summary>The user may come back as the owner, even if the room is closed.</summary>
+    /// <summary>Returns whether the user may rejoin as the owner, even if the room is closed.</summary>
     public bool Reclaims(string user) =>
         user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
 
+    /// <summary>
+    /// Returns the event that sets the successor's role after a user has left. A guest stays a guest.
+    /// </summary>
     public IReadOnlyList<RoomEvent> AfterLeaveOf(string user) =>
-        HeirOf(user) is { } heir
-            ? [Appoint(heir.User, heir.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)]
+        HeirOf(user) is { } successor
+            ? [Appoint(successor.User, successor.Role == RoomRole.Guest ? RoomAct.Guest : RoomAct.Owner)]
             : [];
 
-    public IReadOnlyList<RoomEvent> AfterJoinOf(string user) =>
-        _formerGuests.Contains(user) ? [Appoint(user, RoomAct.Guest)]
-        : members.Count > 0 && Reclaims(user) ? [Appoint(user, RoomAct.Owner)]
-        : [];
+    /// <summary>
+    /// Returns the event that restores the role of a former guest or of the last owner after their join.
+    /// </summary>
+    public IReadOnlyList<RoomEvent> AfterJoinOf(string user)
+    {
+        if (_formerGuests.Contains(user))
+            return [Appoint(user, RoomAct.Guest)];
+        return members.Count > 0 && Reclaims(user) ? [Appoint(user, RoomAct.Owner)] : [];
+    }
 
-    /// <summary>Called before a member is taken out.</summary>
+    /// <summary>Called before a member is removed.</summary>
     public void Leaves(string user, bool isOwnWish)
     {
         var role = members.GetValueOrDefault(user)?.Role;
@@ -49,7 +67,7 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
 
     public void Joins(string user) => _formerGuests.Remove(user);
 
-    /// <summary>The user would come back as a guest or as the owner.</summary>
+    /// <summary>Returns whether the user is remembered as a former guest or as the last owner.</summary>
     public bool Remembers(string user) => user == _lastOwner || _formerGuests.Contains(user);
 
     public void Forget(string user)
@@ -59,17 +77,17 @@ internal sealed class Succession(Dictionary<string, RoomMember> members)
             _lastOwner = "";
     }
 
-    public RoomCharter SaveIn(RoomCharter charter) =>
-        charter with
+    public RoomCharter SaveIn(RoomCharter metadata) =>
+        metadata with
         {
             FormerGuests = [.. _formerGuests.Order(StringComparer.Ordinal)],
             LastOwner = _lastOwner,
         };
 
-    public void Restore(RoomCharter charter)
+    public void Restore(RoomCharter metadata)
     {
-        _formerGuests.UnionWith(charter.FormerGuests);
-        _lastOwner = charter.LastOwner;
+        _formerGuests.UnionWith(metadata.FormerGuests);
+        _lastOwner = metadata.LastOwner;
     }
 
     private static ManagedEvent Appoint(string user, RoomAct role) => new("", role, user, "");

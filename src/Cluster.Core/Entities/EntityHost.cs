@@ -4,22 +4,27 @@ using Akka.Actor;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Puts together what a node needs to call, follow and host entities, and runs their timer. Thread-safe.</summary>
+/// <summary>
+/// Composes the services with which a node calls, subscribes to and hosts entities, and runs their shared timer.
+/// Thread-safe.
+/// </summary>
 internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
 {
-    private const int ConfirmEveryMs = 2_000;
+    private const int BatchHeartbeatEveryMs = 2_000;
     private const int SubscriptionsPerTick = 250;
 
-    /// <summary>While many calls wait, their entities are to recover first.</summary>
+    /// <summary>
+    /// The limit while many calls are pending, so that the entities which they wait for recover first.
+    /// </summary>
     private const int SubscriptionsPerBusyTick = 25;
 
     private static readonly TimeSpan s_tickEvery = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan s_restingTickEvery = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_idleTickEvery = TimeSpan.FromMilliseconds(250);
 
     private readonly EntitySubscriptions _subscriptions;
     private readonly RestingTimer _timer;
     private int _ticking;
-    private long _confirmAtMs;
+    private long _batchHeartbeatAtMs;
 
     public EntityHost(INodeView node, CallLimits limits, EntityJournal journal, TimeProvider clock, Meters? meters)
     {
@@ -30,35 +35,37 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         routes.Ahead = key => _subscriptions.TakeDue(key, EntityCalls.NowMs);
         Limits = limits;
         Setup = new EntitySetup(journal, batches, clock);
-        Calls = new EntityCalls(node, limits, Regions, routes, journal.Health) { Meters = meters, Began = Wake };
+        Calls = new EntityCalls(node, limits, Regions, routes, journal.Health, meters, Wake);
         Inbox = new EntityInbox(Regions, Calls, routes, _subscriptions, batches);
-        _timer = new RestingTimer(Tick, s_tickEvery, s_restingTickEvery, TimeProvider.System);
+        _timer = new RestingTimer(Tick, s_tickEvery, s_idleTickEvery, TimeProvider.System);
     }
 
     public event Action? WentBack;
 
-    /// <summary>Raised 4 to 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.</summary>
+    /// <summary>
+    /// Raised 4 to 20 times a second while the node is a member, with the time of <see cref="EntityCalls.NowMs"/>.
+    /// </summary>
     public event Action<long>? Ticked;
 
     public CallLimits Limits { get; }
 
     public EntityRegions Regions { get; } = new();
 
-    /// <summary>For the actors of the entities that this node hosts.</summary>
+    /// <summary>The dependencies of the entity actors that this node hosts.</summary>
     public EntitySetup Setup { get; }
 
     public EntityCalls Calls { get; }
 
     public EntityInbox Inbox { get; }
 
-    /// <summary>The node is a member, and its regions are connected.</summary>
+    /// <summary>Starts sending. Call it once the node is a member and its shard regions are connected.</summary>
     public void Start(ActorSystem system, IActorRef inbox)
     {
         Inbox.Open(inbox, system.Log);
         Tick();
     }
 
-    /// <summary>The next tick has work, and is to come soon.</summary>
+    /// <summary>Makes the next tick come soon, because it has work to do.</summary>
     public void Wake() => _timer.Wake();
 
     public void Follow(string key, IEntityListener listener)
@@ -74,7 +81,10 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
             owner.Tell(new EntitySubscribe(key, Stop: true), inbox);
     }
 
-    /// <summary>The actors first, so that a subscriber who reads again finds none that remembers too much.</summary>
+    /// <summary>
+    /// Reports that the database may have lost commits. The actors are invalidated first, so that a subscriber that
+    /// reads again cannot reach an actor which remembers lost events.
+    /// </summary>
     public void StoreWentBack()
     {
         Setup.Journal.WentBack();
@@ -88,7 +98,7 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         Calls.Close();
     }
 
-    /// <summary>Returns whether calls or subscriptions still wait.</summary>
+    /// <summary>Runs the periodic work. Returns whether calls or subscriptions are still pending.</summary>
     private bool Tick()
     {
         if (Interlocked.Exchange(ref _ticking, 1) != 0)
@@ -99,13 +109,11 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
             Calls.Tick(now);
             if (Regions.Inbox is null)
                 return true;
-            _subscriptions.AskSome(
-                Calls.Count > 2 * SubscriptionsPerTick ? SubscriptionsPerBusyTick : SubscriptionsPerTick,
-                now
-            );
-            if (now >= _confirmAtMs)
+            var isBusy = Calls.Count > 2 * SubscriptionsPerTick;
+            _subscriptions.AskSome(isBusy ? SubscriptionsPerBusyTick : SubscriptionsPerTick, now);
+            if (now >= _batchHeartbeatAtMs)
             {
-                _confirmAtMs = now + ConfirmEveryMs;
+                _batchHeartbeatAtMs = now + BatchHeartbeatEveryMs;
                 Setup.Batches.Confirm();
             }
 

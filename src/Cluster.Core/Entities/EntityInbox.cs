@@ -4,7 +4,10 @@ using Akka.Event;
 
 namespace ActorCluster.Entities;
 
-/// <summary>What this node gets from entities, and what other nodes send to the entities that it hosts.</summary>
+/// <summary>
+/// Handles the messages of a node's inbox actor: replies and events from entities, and other nodes' requests to the
+/// entities that this node hosts.
+/// </summary>
 internal sealed class EntityInbox(
     EntityRegions regions,
     EntityCalls calls,
@@ -15,7 +18,10 @@ internal sealed class EntityInbox(
 {
     private ILoggingAdapter? _log;
 
-    /// <summary>The node is a member, and <paramref name="actor"/> passes its messages to <see cref="Receive"/>.</summary>
+    /// <summary>
+    /// Starts receiving, once the node is a member. <paramref name="actor"/> must pass its messages to
+    /// <see cref="Receive"/>.
+    /// </summary>
     public void Open(IActorRef actor, ILoggingAdapter log)
     {
         _log = log;
@@ -23,28 +29,28 @@ internal sealed class EntityInbox(
         regions.Inbox = actor;
     }
 
-    /// <summary>Call it on the inbox actor's turn.</summary>
+    /// <summary>Handles one message. Call it only from the inbox actor's message handler.</summary>
     public void Receive(object message, IActorContext context)
     {
         var sender = context.Sender;
         switch (message)
         {
             case EntityBatch { Number: 0 } requests:
-                Deliver(requests, PeerOf(sender, context));
+                ForwardToRegions(requests, PeerOf(sender, context));
                 break;
             case EntityBatch batch:
-                Read(batch, PeerOf(sender, context));
+                HandleBatch(batch, PeerOf(sender, context));
                 break;
             case EntityLocated located:
                 Handle(located, PeerOf(sender, context));
                 break;
             case EntitySubscribed subscribed:
-                if (Subscribed(subscribed, from: null, sender) is { } former)
-                    context.Unwatch(former);
+                if (HandleSubscribed(subscribed, from: null, sender) is { } previousOwner)
+                    context.Unwatch(previousOwner);
                 context.Watch(sender);
                 break;
             case Terminated gone:
-                Gone(gone.ActorRef);
+                HandleTermination(gone.ActorRef);
                 break;
             case IWire other:
                 Handle(other, from: null);
@@ -55,7 +61,7 @@ internal sealed class EntityInbox(
     private PeerNode PeerOf(IActorRef inbox, IActorContext context) =>
         batches.Find(inbox) ?? batches.Add(context.Watch(inbox));
 
-    private void Deliver(EntityBatch requests, PeerNode from)
+    private void ForwardToRegions(EntityBatch requests, PeerNode from)
     {
         foreach (var item in requests.Items)
         {
@@ -64,19 +70,21 @@ internal sealed class EntityInbox(
             if (regions.Inbox is not null && regions.Of(message.Key) is { IsRunning: true, Actor: { } region })
                 region.Tell(message, from.Actor);
             else
-                SendBack(message, from);
+                RejectRequests(message, from);
         }
     }
 
-    /// <summary>Without a region nothing is forwarded, so the callers are to look for the shard at once.</summary>
-    private void SendBack(IEntityMessage message, PeerNode from)
+    /// <summary>
+    /// Rejects requests that no local shard region can forward, so that their callers locate the shard again at once.
+    /// </summary>
+    private void RejectRequests(IEntityMessage message, PeerNode from)
     {
         var failure = new EntityFailure(HostFailure.Unavailable, "It is moving to another node.");
         foreach (var request in EntityRequest.In(message))
             batches.Send(from, new EntityAnswers([EntityAnswer.Failed(request.Number, failure)]));
     }
 
-    private void Read(EntityBatch batch, PeerNode from)
+    private void HandleBatch(EntityBatch batch, PeerNode from)
     {
         var followsLoss = batch.Number != from.Received + 1;
         from.Received = batch.Number;
@@ -95,21 +103,22 @@ internal sealed class EntityInbox(
             }
             catch (Exception cause)
             {
-                _log?.Error(cause, "An entity's message could not be handed on."); // The other entities must still get theirs.
+                // The remaining items of the batch must still be handled.
+                _log?.Error(cause, "An entity's message could not be delivered.");
             }
         }
     }
 
-    /// <param name="message">Of an entity.</param>
-    /// <param name="from">Its node, if it came in a batch.</param>
+    /// <param name="message">A message from an entity.</param>
+    /// <param name="from">The entity's node; null if the message did not come in a batch.</param>
     private void Handle(IWire message, PeerNode? from)
     {
         switch (message)
         {
-            case EntityAnswers answers:
+            case EntityAnswers replies:
                 var now = EntityCalls.NowMs;
-                foreach (var answer in answers.Items)
-                    calls.Answered(answer, from, now);
+                foreach (var reply in replies.Items)
+                    calls.Answered(reply, from, now);
                 break;
             case EntityEvents events:
                 foreach (var listener in subscriptions.Of(events.Key))
@@ -123,7 +132,7 @@ internal sealed class EntityInbox(
                 routes.Found(located.Key, from, EntityCalls.NowMs);
                 break;
             case EntitySubscribed subscribed:
-                Subscribed(subscribed, from, owner: null);
+                HandleSubscribed(subscribed, from, owner: null);
                 break;
             case SubscriptionEnded ended when from is not null:
                 subscriptions.Gone(ended.Key, from);
@@ -132,14 +141,14 @@ internal sealed class EntityInbox(
     }
 
     /// <inheritdoc cref="EntitySubscriptions.Answered" path="/summary" />
-    private IActorRef? Subscribed(EntitySubscribed answer, PeerNode? from, IActorRef? owner)
+    private IActorRef? HandleSubscribed(EntitySubscribed reply, PeerNode? from, IActorRef? owner)
     {
-        routes.Heard(answer.Key, from, EntityCalls.NowMs);
-        return subscriptions.Answered(answer, from, owner);
+        routes.Heard(reply.Key, from, EntityCalls.NowMs);
+        return subscriptions.Answered(reply, from, owner);
     }
 
-    /// <summary>An entity's actor has stopped, or another node's inbox.</summary>
-    private void Gone(IActorRef actor)
+    /// <summary>Handles the termination of an entity's actor, or of another node's inbox actor.</summary>
+    private void HandleTermination(IActorRef actor)
     {
         if (batches.Remove(actor) is not { } peer)
         {

@@ -4,7 +4,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>Our journal and snapshot store, and the probe that tells whether writes succeed.</summary>
+/// <summary>
+/// The node feature for ActorCluster's journal and snapshot store. It also runs the probe that checks whether writes
+/// succeed.
+/// </summary>
 internal sealed class JournalFeature(NodeState node) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =
@@ -15,7 +18,10 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
 
     private readonly TaskCompletionSource _tablesReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <remarks>In our own cluster, an actor that starts before the node may be holding up the node's start, so it must not wait.</remarks>
+    /// <remarks>
+    /// Recoveries wait for the tables only in an existing cluster. If the node owns the cluster, an actor that starts
+    /// before the node may be blocking the node's start, so it must not wait.
+    /// </remarks>
     public JournalStore Store =>
         field ??= new(node.Store) { TablesReady = node.OwnsCluster ? Task.CompletedTask : _tablesReady.Task };
 
@@ -27,7 +33,8 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
         {
             const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
             if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
-                yield return $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that returns to a node. Give off.";
+                yield return $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that "
+                    + "returns to a node. Set it to off.";
         }
     }
 

@@ -4,7 +4,7 @@ using Akka.Actor.Setup;
 
 namespace ActorCluster.Persistence;
 
-/// <summary>Where a system's journal and snapshots are, and who writes them.</summary>
+/// <summary>The database of an actor system's journal and snapshots, with the writer that they share.</summary>
 internal sealed class JournalStore : Setup
 {
     private readonly Lazy<IStoreWriter> _writer;
@@ -17,23 +17,26 @@ internal sealed class JournalStore : Setup
 
     public StoreAddress Address { get; }
 
-    /// <summary>Recoveries wait for it. In an existing cluster, the application's actors may start before the tables exist.</summary>
+    /// <summary>
+    /// Completes when the tables exist. Recoveries wait for it, because in an existing cluster the application's actors
+    /// may start earlier.
+    /// </summary>
     public Task TablesReady { get; init; } = Task.CompletedTask;
 
-    /// <summary>One for the journal and the snapshots; it ends with the system.</summary>
+    /// <summary>The writer of both events and snapshots. It is disposed when the actor system terminates.</summary>
     public IStoreWriter Writer => _writer.Value;
 
-    /// <summary>Ends when it is committed.</summary>
+    /// <summary>Queues a write. The task completes when the write is committed.</summary>
     public Task WriteAsync(StoreWork work) =>
         Address.Reach() is { IsCompletedSuccessfully: false } reached
             ? WriteLaterAsync(reached, work)
             : Writer.WriteAsync(work);
 
-    /// <summary>The one of a system that <see cref="JournalSetup"/> has set up.</summary>
+    /// <summary>Returns the instance of a system that <see cref="JournalSetup"/> has configured.</summary>
     public static JournalStore Of(ActorSystem system) =>
         system.Settings.Setup.Get<JournalStore>().Value.EndingWith(system);
 
-    /// <summary>Has the writer and the connections closed when the actor system ends.</summary>
+    /// <summary>Registers the writer and the connections for disposal when the actor system terminates.</summary>
     public JournalStore EndingWith(ActorSystem system)
     {
         if (_writer.IsValueCreated)

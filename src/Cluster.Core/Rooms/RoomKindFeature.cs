@@ -5,16 +5,18 @@ using ActorCluster.Sharding;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>One kind of room: which keys are its own, its rules and its region.</summary>
+/// <summary>
+/// The node feature for one kind of room. It defines which keys belong to the kind, its rules and its shard region.
+/// </summary>
 internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, string typeName)
     : RegionFeature(node, typeName)
 {
     protected RoomServices Rooms { get; } = rooms;
 
-    /// <summary>The key of a room that the readiness probe asks for, and that no user can have made.</summary>
+    /// <summary>The key of the room that the readiness probe queries. No user can create that room.</summary>
     protected abstract string ProbeKey { get; }
 
-    /// <summary>The empty rules for a room; null if its key is of another kind.</summary>
+    /// <summary>Creates a room's rules in their initial state; null if the key belongs to another kind.</summary>
     public abstract IRoomRules? NewRules(string key);
 
     public override async Task<ProbeFailure?> ProbeAsync() =>

@@ -1,11 +1,11 @@
 namespace ActorCluster.Rooms;
 
-/// <summary>What the features of all kinds of rooms share on one node.</summary>
-/// <param name="Settings">Their limits.</param>
-/// <param name="Host">Reaches them.</param>
-/// <param name="Owners">What their actors need.</param>
+/// <summary>The services that the features of all kinds of room share on one node.</summary>
+/// <param name="Settings">The limits of rooms.</param>
+/// <param name="Host">Sends commands and queries to rooms.</param>
+/// <param name="Owners">The dependencies of the rooms' actors.</param>
 internal sealed record RoomServices(RoomSettings Settings, IRoomHost Host, RoomOwnerSetup Owners)
 {
-    /// <summary>Reads their events.</summary>
+    /// <summary>Reads the rooms' events and tables.</summary>
     public RoomJournal Journal => Owners.Journal;
 }

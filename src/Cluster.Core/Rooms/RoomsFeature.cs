@@ -7,7 +7,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>The tables that all kinds of rooms share, and their retention.</summary>
+/// <summary>
+/// The node feature for the tables that all kinds of room share. It also runs the retention and the cleanup of files.
+/// </summary>
 internal sealed class RoomsFeature(
     NodeState node,
     RoomServices rooms,
@@ -28,8 +30,11 @@ internal sealed class RoomsFeature(
         new("mentions", 1, store => new MentionTables(store).Statements),
     ];
 
-    /// <summary>From a node's start until it looks for expired events, and from a room's snapshot until its events are deleted.</summary>
-    private static readonly TimeSpan s_soon = TimeSpan.FromSeconds(15);
+    /// <summary>
+    /// The delay from a node's start to its first expiry pass, and from a room's snapshot to the deletion of its
+    /// events.
+    /// </summary>
+    private static readonly TimeSpan s_shortDelay = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_firstCleanUp = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_hourly = TimeSpan.FromHours(1);
 
@@ -54,13 +59,18 @@ internal sealed class RoomsFeature(
         );
         if (rooms.Settings.JournalAge <= TimeSpan.Zero)
             return;
-        var expiry = new RoomExpiry(writer.EndingWith(context.System), rooms.Settings.JournalAge, s_soon, node.Clock);
+        var expiry = new RoomExpiry(
+            writer.EndingWith(context.System),
+            rooms.Settings.JournalAge,
+            s_shortDelay,
+            node.Clock
+        );
         context.Run(
             new("retention", "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
             {
                 IsHere = TakesItsShare,
                 IsPaused = () => Journal.IsAway(),
-                FirstAfter = s_soon,
+                FirstAfter = s_shortDelay,
                 StepMax = s_hourly,
                 Clock = node.Clock,
             }
@@ -73,7 +83,10 @@ internal sealed class RoomsFeature(
         return Task.CompletedTask;
     }
 
-    /// <summary>Applies <c>Retention:JournalAge</c> to the kinds that this node hosts. Together the members make about one pass an hour.</summary>
+    /// <summary>
+    /// Applies <c>Retention:JournalAge</c> to the kinds that this node hosts. Together the members make about one pass
+    /// an hour.
+    /// </summary>
     private async Task<NextStep> ExpireAsync(RoomExpiry expiry, NodeContext context, CancellationToken stop)
     {
         var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
@@ -83,7 +96,7 @@ internal sealed class RoomsFeature(
             Journal.Files.NeedsTidying = true;
         }
 
-        return NextStep.After(pass.IsUnfinished ? s_soon : s_hourly * Math.Max(1, node.Snapshot.Members.Count()));
+        return NextStep.After(pass.IsUnfinished ? s_shortDelay : s_hourly * Math.Max(1, node.Snapshot.Members.Count()));
     }
 
     private async Task<NextStep> CleanUpFilesAsync(CancellationToken stop)

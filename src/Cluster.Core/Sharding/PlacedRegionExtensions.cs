@@ -10,20 +10,23 @@ using Akka.Hosting;
 
 namespace ActorCluster.Hosting;
 
-/// <summary>Shard regions of a program's own that are spread as rooms are.</summary>
+/// <summary>Starts the application's own shard regions with the placement that rooms use.</summary>
 public static class PlacedRegionExtensions
 {
     /// <summary>
-    /// As <c>WithShardRegion</c> of Akka.Cluster.Hosting, but its shards are spread by <c>Cluster:Node:Capacity</c>, and leave
-    /// nodes that <see cref="IDrains"/> empties. The region starts once this node is a member.
+    /// Works like <c>WithShardRegion</c> of Akka.Cluster.Hosting, but spreads the shards by
+    /// <c>Cluster:Node:Capacity</c>, and moves them off nodes that <see cref="IDrains"/> is draining. The region starts
+    /// once this node is a member.
     /// </summary>
-    /// <typeparam name="TKey">By which <see cref="IRequiredActor{TActor}"/> finds the region.</typeparam>
+    /// <typeparam name="TKey">The key by which <see cref="IRequiredActor{TActor}"/> finds the region.</typeparam>
     /// <param name="akka">The actor system's builder, inside <c>AddAkka</c>.</param>
-    /// <param name="typeName">Name of the entity type.</param>
-    /// <param name="entityPropsFactory">Gives the props of an entity by its id.</param>
-    /// <param name="messageExtractor">Finds entity and shard of a message.</param>
-    /// <param name="shardOptions">Options of the region.</param>
-    /// <exception cref="InvalidOperationException">Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.</exception>
+    /// <param name="typeName">The name of the entity type.</param>
+    /// <param name="entityPropsFactory">Returns a function that creates an entity's props from its id.</param>
+    /// <param name="messageExtractor">Extracts the entity id and shard id from a message.</param>
+    /// <param name="shardOptions">The options of the region.</param>
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
     public static AkkaConfigurationBuilder WithPlacedShardRegion<TKey>(
         this AkkaConfigurationBuilder akka,
         string typeName,

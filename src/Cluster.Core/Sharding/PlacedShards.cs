@@ -6,24 +6,30 @@ using Akka.Cluster.Sharding;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Gives a region's coordinator what <see cref="ShardSpread"/> says. Each node has one, so orders hold wherever the coordinator is.</summary>
-/// <param name="snapshot">What the store says of the nodes.</param>
-/// <param name="time">For deadlines. Nodes' clocks may differ by seconds.</param>
-/// <param name="homes">For the region of rooms, whose shards operators see and pin.</param>
+/// <summary>
+/// The shard allocation strategy that applies <see cref="ShardSpread"/>. Every node has an instance, so drain requests
+/// and pins apply wherever the coordinator runs.
+/// </summary>
+/// <param name="snapshot">Returns the current membership snapshot.</param>
+/// <param name="time">The clock for drain deadlines. The clocks of nodes may differ by seconds.</param>
+/// <param name="homes">
+/// Records where shards are. It is set only for the region of rooms, whose shards operators can see and pin.
+/// </param>
 internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvider time, ShardHomes? homes = null)
     : IActorSystemDependentAllocationStrategy
 {
     private Cluster? _cluster;
-    private TimeSpan _every;
+    private TimeSpan _rebalanceInterval;
 
-    /// <summary>The region's own interval; null if it has that of the actor system.</summary>
+    /// <summary>The region's own rebalance interval; null if it uses that of the actor system.</summary>
     public TimeSpan? RebalanceEvery { get; init; }
 
-    public void Start(ActorSystem system) =>
-        (_cluster, _every) = (
-            Cluster.Get(system),
-            RebalanceEvery ?? ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval
-        );
+    public void Start(ActorSystem system)
+    {
+        _cluster = Cluster.Get(system);
+        _rebalanceInterval = RebalanceEvery
+            ?? ClusterShardingSettings.Create(system).TuningParameters.RebalanceInterval;
+    }
 
     public Task<IActorRef> AllocateShard(
         IActorRef requester,
@@ -44,14 +50,18 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
             ],
             snapshot()
         );
+        // Every region must acknowledge a move, so an unreachable node would stall the shard that is moving.
+        var mustWait = rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty;
         return Task.FromResult<IImmutableSet<string>>(
-            rebalanceInProgress.Count > 0 || !_cluster!.State.Unreachable.IsEmpty // Each region must agree to a move: one that is silent would hold up the room.
+            mustWait
                 ? ImmutableHashSet<string>.Empty
-                : ShardSpread.Leaving(Shares(currentShardAllocations), _every, time.GetUtcNow())
+                : ShardSpread.Leaving(Shares(currentShardAllocations), _rebalanceInterval, time.GetUtcNow())
         );
     }
 
-    /// <summary>Null: it has just come, and the next look at the store finds it.</summary>
+    /// <summary>
+    /// Returns the incarnation of a region's node; null if the node is so new that the membership snapshot lacks it.
+    /// </summary>
     private Incarnation? IncarnationOf(IActorRef region)
     {
         var address = (region.Path.Address.HasLocalScope ? _cluster!.SelfAddress : region.Path.Address).ToString();
@@ -65,18 +75,20 @@ internal sealed class PlacedShards(Func<MembershipSnapshot> snapshot, TimeProvid
             pin => pin.Key,
             StringComparer.OrdinalIgnoreCase
         );
-        var (shares, gone) = (new List<ShardShare>(), new List<ShardShare>());
+        var shares = new List<ShardShare>();
+        var lastResort = new List<ShardShare>();
         foreach (var (region, shards) in allocations)
         {
             var node = IncarnationOf(region);
-            // A member without a row may be writing to a copy of the database.
-            (node is null or { State: IncarnationState.Down } ? gone : shares).Add(
+            // A member without a row in the membership table may be writing to a copy of the database.
+            var isDownedOrUnknown = node is null or { State: IncarnationState.Down };
+            (isDownedOrUnknown ? lastResort : shares).Add(
                 new ShardShare(region, [.. shards], node?.Capacity ?? 1, node?.FreeBy)
                 {
                     Pinned = [.. pins[node?.Name ?? ""]],
                 }
             );
         }
-        return shares.Count > 0 ? shares : gone;
+        return shares.Count > 0 ? shares : lastResort;
     }
 }

@@ -9,27 +9,31 @@ namespace ActorCluster.Sharding;
 /// <summary>A feature with a shard region. The region starts only if the application has enabled it.</summary>
 internal abstract class RegionFeature(NodeState node, string typeName) : NodeFeature
 {
-    private static readonly TimeSpan RestartAfter = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_restartDelay = TimeSpan.FromMilliseconds(500);
 
-    /// <summary><see cref="Region"/> is another actor now.</summary>
+    /// <summary>Raised after the region was restarted, when <see cref="Region"/> is a new actor.</summary>
     public event Action? RegionRestarted;
 
-    /// <summary>Null while the feature is not enabled.</summary>
+    /// <summary>The region's name and role; null while the feature is not enabled.</summary>
     public RegionPlan? Plan { get; private set; }
 
     /// <summary>The region or its proxy; null before it has started, and if the feature is not enabled.</summary>
     public IActorRef? Region { get; private set; }
 
-    /// <summary>What it sends and stores. The serializer knows them in any case, since other nodes may have the feature.</summary>
+    /// <summary>
+    /// The types that the feature sends and stores. They are registered even if it is not enabled, since other nodes
+    /// may have it.
+    /// </summary>
     public abstract IReadOnlyList<WireType> WireTypes { get; }
 
-    /// <summary>Says so if the feature is enabled and no member has its role; else null.</summary>
+    /// <summary>A warning if the feature is enabled and no member has its role; otherwise null.</summary>
     public string? WithoutHosts => Node.System is { } system ? Plan?.WithoutHosts(system) : null;
 
     public override IEnumerable<string?> Warnings => [WithoutHosts];
 
     protected NodeState Node { get; } = node;
 
+    /// <summary>Enables the feature, so that its region starts with the node.</summary>
     /// <param name="role">Only members with this role host entities; null for all.</param>
     public void Enable(string? role)
     {
@@ -54,13 +58,16 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
 
     protected abstract Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan);
 
-    /// <summary>Akka.NET stops a node's region when the node hands over the coordinator, even if it stays a member (akka.net issue 8583).</summary>
+    /// <summary>
+    /// Restarts the region when it stops. Akka.NET stops a node's region when the node hands over the coordinator, even
+    /// if it stays a member (akka.net issue 8583).
+    /// </summary>
     private async Task SuperviseAsync(NodeContext context, RegionPlan plan, CancellationToken stop)
     {
         while (true)
         {
             await Region!.WatchAsync(stop).ConfigureAwait(false);
-            await Task.Delay(RestartAfter, stop).ConfigureAwait(false);
+            await Task.Delay(s_restartDelay, stop).ConfigureAwait(false);
             if (Cluster.Get(context.System).SelfMember.Status != MemberStatus.Up)
                 return;
             Region = await StartAsync(context, plan).WaitAsync(stop).ConfigureAwait(false);

@@ -3,10 +3,13 @@ using Akka.Cluster;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Where one of our shard regions runs.</summary>
+/// <summary>The name of one of ActorCluster's shard regions, and the members that host it.</summary>
 /// <param name="TypeName">The entity type, as operators see it.</param>
 /// <param name="Role">Only members with this role host its entities; null for all members.</param>
-/// <param name="IsBesideOthers">The application runs the cluster: the region gets a prefix, and takes none of its sharding settings.</param>
+/// <param name="IsBesideOthers">
+/// Whether the application runs the cluster. The region's name then gets a prefix, and the application's sharding
+/// settings do not apply to it.
+/// </param>
 internal sealed record RegionPlan(string TypeName, string? Role = null, bool IsBesideOthers = false)
 {
     public const string Prefix = "actorcluster-";
@@ -14,7 +17,7 @@ internal sealed record RegionPlan(string TypeName, string? Role = null, bool IsB
     /// <summary>The name by which Akka.Cluster.Sharding knows the region.</summary>
     public string Name => IsBesideOthers ? Prefix + TypeName : TypeName;
 
-    /// <summary>Says so if no member can host the entities; else null.</summary>
+    /// <summary>Returns a warning if no member can host the entities; otherwise null.</summary>
     public string? WithoutHosts(ActorSystem system) =>
         Role is null
         || Cluster.Get(system).State.Members.Any(member => member.Status == MemberStatus.Up && member.HasRole(Role))

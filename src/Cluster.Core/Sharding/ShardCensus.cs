@@ -5,51 +5,50 @@ using Akka.Cluster.Sharding;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Which node has how many shards, as the regions said when somebody asked last. Asking takes no time; the answer is from a second ago.</summary>
+/// <summary>
+/// Caches how many shards each node has. A read never waits: it returns the last result, and refreshes it in the
+/// background.
+/// </summary>
 internal sealed class ShardCensus(ActorSystem system)
 {
-    private static readonly TimeSpan Fresh = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_staleAfter = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(1);
 
-    private long _askedAt;
-    private int _asking;
+    private long _refreshedAt;
+    private int _isRefreshing;
     private volatile Counts _counts = new([], 0);
 
-    /// <summary>What is known, and asks anew if that is old.</summary>
+    /// <summary>Returns the cached counts, and starts a refresh if they are stale.</summary>
     public Counts Latest()
     {
         if (
-            Stopwatch.GetElapsedTime(Interlocked.Read(ref _askedAt)) > Fresh
-            && Interlocked.Exchange(ref _asking, 1) == 0
+            Stopwatch.GetElapsedTime(Interlocked.Read(ref _refreshedAt)) > s_staleAfter
+            && Interlocked.Exchange(ref _isRefreshing, 1) == 0
         )
-            _ = AskAsync();
+            _ = RefreshAsync();
         return _counts;
     }
 
-    private async Task AskAsync()
+    private async Task RefreshAsync()
     {
         try
         {
-            var (shards, entities) = (ImmutableArray.CreateBuilder<(string, Address, int)>(), 0);
+            var shards = ImmutableArray.CreateBuilder<(string, Address, int)>();
+            var entities = 0;
             var self = Akka.Cluster.Cluster.Get(system).SelfAddress;
             foreach (var type in ClusterSharding.Get(system).ShardTypeNames)
             {
                 var stats = await ClusterSharding
                     .Get(system)
                     .ShardRegion(type)
-                    .Ask<ClusterShardingStats>(new GetClusterShardingStats(AnswerWithin), 2 * AnswerWithin)
+                    .Ask<ClusterShardingStats>(new GetClusterShardingStats(s_replyTimeout), 2 * s_replyTimeout)
                     .ConfigureAwait(false);
+                var name = type.StartsWith(RegionPlan.Prefix, StringComparison.Ordinal)
+                    ? type[RegionPlan.Prefix.Length..]
+                    : type;
                 foreach (var (node, region) in stats.Regions)
                 {
-                    shards.Add(
-                        (
-                            type.StartsWith(RegionPlan.Prefix, StringComparison.Ordinal)
-                                ? type[RegionPlan.Prefix.Length..]
-                                : type,
-                            node,
-                            region.Stats.Count
-                        )
-                    );
+                    shards.Add((name, node, region.Stats.Count));
                     if (node == self)
                         entities += region.Stats.Values.Sum();
                 }
@@ -58,16 +57,16 @@ internal sealed class ShardCensus(ActorSystem system)
         }
         catch (Exception cause) when (cause is AskTimeoutException or TaskCanceledException or ArgumentException)
         {
-            // Asked again by whoever looks next.
+            // A later read starts another refresh.
         }
         finally
         {
-            Interlocked.Exchange(ref _askedAt, Stopwatch.GetTimestamp());
-            Interlocked.Exchange(ref _asking, 0);
+            Interlocked.Exchange(ref _refreshedAt, Stopwatch.GetTimestamp());
+            Interlocked.Exchange(ref _isRefreshing, 0);
         }
     }
 
-    /// <param name="Shards">By type and node.</param>
-    /// <param name="Entities">In memory on this node.</param>
+    /// <param name="Shards">The number of shards for each entity type and node.</param>
+    /// <param name="Entities">The number of entities in memory on this node.</param>
     internal sealed record Counts(ImmutableArray<(string Type, Address Node, int Count)> Shards, int Entities);
 }

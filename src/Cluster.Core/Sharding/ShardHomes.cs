@@ -5,43 +5,50 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Keeps <see cref="HomeTable"/> as the coordinator of rooms sees it, up to two seconds behind. The next coordinator makes up for what one did not write.</summary>
+/// <summary>
+/// Records in <see cref="HomeTable"/> which node hosts each shard of rooms, as the shard coordinator sees it. The table
+/// lags by up to two seconds. The next coordinator writes any changes that the previous one missed.
+/// </summary>
 /// <remarks>Not thread-safe.</remarks>
-internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
+internal sealed class ShardHomes(StoreAddress store, EventWriter eventLog)
 {
-    private HashSet<(string Shard, long IncarnationId)> _noted = [];
+    private HashSet<(string Shard, long IncarnationId)> _recorded = [];
 
     public void Saw(IReadOnlyList<(string Shard, Incarnation Incarnation)> shards, MembershipSnapshot snapshot)
     {
-        var now = shards.Select(s => (s.Shard, s.Incarnation.Id)).ToHashSet();
-        if (now.SetEquals(_noted))
+        var current = shards.Select(s => (s.Shard, s.Incarnation.Id)).ToHashSet();
+        if (current.SetEquals(_recorded))
             return;
-        _noted = now;
-        chronicle.Note(async db =>
+        _recorded = current;
+        eventLog.Note(async db =>
         {
             var table = new HomeTable(store, db, HomeTable.Shard);
             var known = await table.ReadAsync().ConfigureAwait(false);
             await table
                 .WriteAsync(
-                    from at in shards
-                    let before = known.GetValueOrDefault(at.Shard)
-                    where before?.IncarnationId != at.Incarnation.Id
+                    from placement in shards
+                    let before = known.GetValueOrDefault(placement.Shard)
+                    where before?.IncarnationId != placement.Incarnation.Id
                     select new Home(
-                        at.Shard,
-                        at.Incarnation.Name,
-                        at.Incarnation.Id,
-                        Why(at.Shard, at.Incarnation, before, snapshot)
+                        placement.Shard,
+                        placement.Incarnation.Name,
+                        placement.Incarnation.Id,
+                        ReasonForMove(placement.Shard, placement.Incarnation, before, snapshot)
                     )
                 )
                 .ConfigureAwait(false);
         });
     }
 
-    private static string Why(string shard, Incarnation now, Home? before, MembershipSnapshot snapshot) =>
-        now.Name.Equals(snapshot.Live.Options.Pins.GetValueOrDefault(shard), StringComparison.OrdinalIgnoreCase)
-            ? "an operator has moved it"
-        : before is null ? "the node had the fewest shards for its capacity"
-        : snapshot.Find(before.IncarnationId) switch
+    /// <summary>Returns the explanation for operators that is stored with a shard's new node.</summary>
+    private static string ReasonForMove(string shard, Incarnation current, Home? before, MembershipSnapshot snapshot)
+    {
+        var pinnedTo = snapshot.Live.Options.Pins.GetValueOrDefault(shard);
+        if (current.Name.Equals(pinnedTo, StringComparison.OrdinalIgnoreCase))
+            return "an operator has moved it";
+        if (before is null)
+            return "the node had the fewest shards for its capacity";
+        return snapshot.Find(before.IncarnationId) switch
         {
             null => $"{before.Node} is down",
             { State: IncarnationState.Down } gone => $"{before.Node} is down: {gone.DownReason}",
@@ -49,4 +56,5 @@ internal sealed class ShardHomes(StoreAddress store, EventWriter chronicle)
             { DrainBy: not null } => $"{before.Node} drains",
             _ => $"{before.Node} had more than its share, or was stopping",
         };
+    }
 }

@@ -9,30 +9,38 @@ using Akka.DistributedData;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>How shard regions are set up here.</summary>
+/// <summary>Configures and starts ActorCluster's shard regions.</summary>
 internal static class ShardRegions
 {
-    /// <summary>Where we differ from Akka's defaults. Akka reads several of these for the whole system only.</summary>
+    private static readonly string s_serializerType =
+        $"{typeof(StableShardingSerializer).FullName}, {typeof(ShardRegions).Assembly.GetName().Name}";
+
+    /// <summary>
+    /// The settings that differ from Akka's defaults. Akka reads several of them only for the whole system.
+    /// </summary>
     public static Config Tuning { get; } =
         ConfigurationFactory.ParseString(
             $$"""
-            akka.actor.serializers.akka-sharding = "{{typeof(StableShardingSerializer).FullName}}, {{typeof(ShardRegions).Assembly.GetName().Name}}"
+            akka.actor.serializers.akka-sharding = "{{s_serializerType}}"
             akka.cluster.sharding {
-              # The application's regions share our replicator, which keeps nothing on disk; the journal keeps what they remember.
+              # The application's regions share the replicator, which keeps nothing on disk. So their remembered
+              # entities are stored in the journal.
               remember-entities-store = eventsourced
-              # What a new node or a coordinator that moved waits for is asked again soon.
+              # Retry quickly, so that a new node or a coordinator that has moved does not wait long.
               retry-interval = 190 ms
               coordinator-failure-backoff = 500 ms
               waiting-for-state-timeout = 1 s
               updating-state-timeout = 1 s
               handoff-timeout = 10 s
               rebalance-interval = 2 s
-              # By default up to five nodes must all acknowledge where a new shard lives: one that is silent would stop them all.
+              # By default up to five nodes must all acknowledge a new shard's location, so one unresponsive node
+              # would block every allocation.
               coordinator-state { write-majority-plus = 0, read-majority-plus = 0 }
               distributed-data {
                 majority-min-cap = 2
                 notify-subscribers-interval = 90 ms
-                # Where the coordinator and whoever has its last entries go at the same time, the others know what they had heard by then.
+                # If the coordinator and the nodes with its latest entries fail together, the others know only
+                # what gossip has brought them.
                 gossip-interval = 500 ms
               }
             }
@@ -40,19 +48,22 @@ internal static class ShardRegions
             """
         );
 
-    /// <summary>Settings of sharding, to stand behind the program's.</summary>
+    /// <summary>All settings of sharding, to be used as a fallback for the application's.</summary>
     public static Config Config { get; } =
         Tuning
             .WithFallback(ClusterSharding.DefaultConfig())
             .WithFallback(DistributedData.DefaultConfig())
             .WithFallback(ClusterSingleton.DefaultConfig());
 
-    /// <summary>Akka.NET logs a warning for each retry, and the application's resolver may take a minute.</summary>
-    private static readonly Config s_besideOthers = ConfigurationFactory
+    /// <summary>
+    /// The settings for an existing cluster. Retries are slower there, because Akka.NET logs a warning for each, and
+    /// the application's split-brain resolver may take a minute.
+    /// </summary>
+    private static readonly Config s_existingClusterConfig = ConfigurationFactory
         .ParseString("retry-interval = 500 ms")
         .WithFallback(Config.GetConfig("akka.cluster.sharding"));
 
-    /// <summary>Starts a region, or its proxy where this node has not the role.</summary>
+    /// <summary>Starts a region, or its proxy if this node lacks the region's role.</summary>
     public static async Task<IActorRef> StartAsync(
         ActorSystem system,
         RegionPlan plan,
@@ -77,14 +88,18 @@ internal static class ShardRegions
         return await sharding.StartAsync(plan.Name, props, settings, extractor, placement, stop).ConfigureAwait(false);
     }
 
-    /// <summary>Spreads the shards of one of our regions over the cluster.</summary>
+    /// <summary>
+    /// Creates the strategy that spreads the shards of one of ActorCluster's regions over the cluster.
+    /// </summary>
     public static PlacedShards NewPlacement(NodeState node, ShardHomes? homes = null) =>
         new(() => node.Snapshot, TimeProvider.System, homes)
         {
             RebalanceEvery = node.OwnsCluster ? null : Tuning.GetTimeSpan("akka.cluster.sharding.rebalance-interval"),
         };
 
-    /// <exception cref="ClusterStartException">The application has started a region or a proxy of the same name.</exception>
+    /// <exception cref="ClusterStartException">
+    /// The application has started a region or a proxy of the same name.
+    /// </exception>
     public static void ExpectUnused(ActorSystem system, RegionPlan plan)
     {
         var sharding = ClusterSharding.Get(system);
@@ -102,12 +117,12 @@ internal static class ShardRegions
         }
         catch (ArgumentException)
         {
-            return false; // Akka.NET has no other way to ask.
+            return false; // Akka.NET has no method that tests for a proxy without throwing.
         }
     }
 
-    private static ClusterShardingSettings SettingsOf(ActorSystem system, bool isBesideOthers) =>
-        isBesideOthers
-            ? ClusterShardingSettings.Create(s_besideOthers, Config.GetConfig("akka.cluster.singleton"))
+    private static ClusterShardingSettings SettingsOf(ActorSystem system, bool isInExistingCluster) =>
+        isInExistingCluster
+            ? ClusterShardingSettings.Create(s_existingClusterConfig, Config.GetConfig("akka.cluster.singleton"))
             : ClusterShardingSettings.Create(system);
 }

@@ -3,11 +3,13 @@ using Akka.Actor;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>What one node has of a region's shards.</summary>
-/// <param name="Region">The region's actor there.</param>
-/// <param name="Shards">In the order in which they came.</param>
-/// <param name="Capacity">Of the node, against that of the others.</param>
-/// <param name="EmptyBy">The node drains, and should have none by then; null: it does not drain.</param>
+/// <summary>The shards of a region that one node hosts, with the node's constraints.</summary>
+/// <param name="Region">The region's actor on that node.</param>
+/// <param name="Shards">The shards, in the order in which they were allocated.</param>
+/// <param name="Capacity">The node's capacity, relative to that of the other nodes.</param>
+/// <param name="EmptyBy">
+/// The time by which a draining node should have no shards; null if the node is not draining.
+/// </param>
 internal sealed record ShardShare(
     IActorRef Region,
     ImmutableArray<string> Shards,
@@ -15,6 +17,6 @@ internal sealed record ShardShare(
     DateTimeOffset? EmptyBy = null
 )
 {
-    /// <summary>Shards that an operator wants on this node, wherever they are.</summary>
+    /// <summary>The shards that an operator has pinned to this node, wherever they are at present.</summary>
     public ImmutableHashSet<string> Pinned { get; init; } = [];
 }

@@ -2,75 +2,95 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Where shards belong: each node has as many as its capacity is worth, and one that drains has none.</summary>
+/// <summary>
+/// The pure rules for placing shards: each node gets a number in proportion to its capacity, and a draining node gets
+/// none.
+/// </summary>
 internal static class ShardSpread
 {
-    /// <summary>So many of a region move at a time: its coordinator writes down one move after the other, and the last room waits for all of them.</summary>
+    /// <summary>
+    /// The maximum number of a region's shards that move at a time. The coordinator records moves one after the other,
+    /// so the last shard waits for all of them.
+    /// </summary>
     public const int AtOnceMax = 8;
 
-    /// <summary>Where a shard that has no node goes. Where all drain, one of them keeps serving.</summary>
-    /// <param name="shares">One at least.</param>
-    /// <param name="shard">Which.</param>
+    /// <summary>
+    /// Chooses the node for an unallocated shard. If all nodes are draining, one of them gets it anyway.
+    /// </summary>
+    /// <param name="shares">The nodes; at least one.</param>
+    /// <param name="shard">The shard's id, which matters if the shard is pinned.</param>
     public static ShardShare For(IReadOnlyCollection<ShardShare> shares, string shard = "")
     {
-        var open = Open(shares);
-        return open.FirstOrDefault(s => s.Pinned.Contains(shard))
-            ?? (open.IsEmpty ? shares : open).MinBy(s => (s.Shards.Length + 1) / s.Capacity)!;
+        var targets = NotDraining(shares);
+        return targets.FirstOrDefault(share => share.Pinned.Contains(shard))
+            ?? (targets.IsEmpty ? shares : targets).MinBy(share => (share.Shards.Length + 1) / share.Capacity)!;
     }
 
-    /// <summary>Which shards should leave their nodes now: those of nodes that drain first, by their deadlines, then whatever makes the fullest node emptier.</summary>
+    /// <summary>
+    /// Returns the shards that should move now. Those of draining nodes come first, by deadline. Then come pinned
+    /// shards that are on the wrong node or, if there are none, shards that relieve the fullest node.
+    /// </summary>
     /// <param name="shares">All nodes.</param>
-    /// <param name="every">Time until this is asked again.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="interval">The time until the next rebalance.</param>
+    /// <param name="now">The current time.</param>
     public static ImmutableHashSet<string> Leaving(
         IReadOnlyCollection<ShardShare> shares,
-        TimeSpan every,
+        TimeSpan interval,
         DateTimeOffset now
     )
     {
-        var open = Open(shares);
-        if (open.IsEmpty)
+        var targets = NotDraining(shares);
+        if (targets.IsEmpty)
             return [];
         var leaving = shares
-            .Where(s => s.EmptyBy is not null)
-            .OrderBy(s => s.EmptyBy)
-            .SelectMany(s => s.Shards.Take(PaceOf(s, every, now)))
+            .Where(share => share.EmptyBy is not null)
+            .OrderBy(share => share.EmptyBy)
+            .SelectMany(share => share.Shards.Take(MovesPerRound(share, interval, now)))
             .Take(AtOnceMax)
             .ToList();
-        var strayed = open.SelectMany(s =>
-                s.Shards.Where(shard => open.Any(other => other != s && other.Pinned.Contains(shard)))
+        var misplacedPins = targets
+            .SelectMany(share =>
+                share.Shards.Where(shard => targets.Any(other => other != share && other.Pinned.Contains(shard)))
             )
             .ToList();
-        if (strayed.Count > 0)
-            return [.. leaving.Concat(strayed).Take(AtOnceMax)];
-        var counts = open.Select(s => s.Shards.Length).ToArray();
+        if (misplacedPins.Count > 0)
+            return [.. leaving.Concat(misplacedPins).Take(AtOnceMax)];
+        var counts = targets.Select(share => share.Shards.Length).ToArray();
         foreach (var _ in leaving)
             counts[Emptiest()]++;
-        var free = open.Select(s => new Queue<string>(s.Shards.Except(s.Pinned))).ToArray();
+        var movable = targets.Select(share => new Queue<string>(share.Shards.Except(share.Pinned))).ToArray();
         while (leaving.Count < AtOnceMax)
         {
-            var (from, to) = (
-                Enumerable.Range(0, open.Length).MaxBy(i => free[i].Count == 0 ? -1 : counts[i] / open[i].Capacity),
-                Emptiest()
-            );
-            if ((counts[to] + 1) / open[to].Capacity >= counts[from] / open[from].Capacity || free[from].Count == 0)
+            var from = Fullest();
+            var to = Emptiest();
+            var loadAfterMove = (counts[to] + 1) / targets[to].Capacity;
+            if (loadAfterMove >= counts[from] / targets[from].Capacity || movable[from].Count == 0)
                 break;
-            leaving.Add(free[from].Dequeue());
+            leaving.Add(movable[from].Dequeue());
             counts[from]--;
             counts[to]++;
         }
         return [.. leaving];
 
-        int Emptiest() => Enumerable.Range(0, open.Length).MinBy(i => (counts[i] + 1) / open[i].Capacity);
+        // A node without movable shards ranks last.
+        int Fullest() =>
+            Enumerable
+                .Range(0, targets.Length)
+                .MaxBy(i => movable[i].Count == 0 ? -1 : counts[i] / targets[i].Capacity);
+
+        int Emptiest() => Enumerable.Range(0, targets.Length).MinBy(i => (counts[i] + 1) / targets[i].Capacity);
     }
 
-    private static ImmutableArray<ShardShare> Open(IReadOnlyCollection<ShardShare> shares) =>
-        [.. shares.Where(s => s.EmptyBy is null)];
+    private static ImmutableArray<ShardShare> NotDraining(IReadOnlyCollection<ShardShare> shares) =>
+        [.. shares.Where(share => share.EmptyBy is null)];
 
-    /// <summary>As few at a time as the deadline allows, so that as few people as possible wait at once.</summary>
-    private static int PaceOf(ShardShare share, TimeSpan every, DateTimeOffset now)
+    /// <summary>
+    /// Returns how many shards leave a draining node in this round: as few as its deadline allows, so that few users
+    /// wait at once.
+    /// </summary>
+    private static int MovesPerRound(ShardShare share, TimeSpan interval, DateTimeOffset now)
     {
-        var rounds = Math.Floor((share.EmptyBy!.Value - now) / every);
+        var rounds = Math.Floor((share.EmptyBy!.Value - now) / interval);
         return rounds <= 1 ? AtOnceMax : (int)Math.Min(AtOnceMax, Math.Ceiling(share.Shards.Length / rounds));
     }
 }

@@ -4,10 +4,13 @@ using Google.Protobuf;
 
 namespace ActorCluster.Sharding;
 
-/// <summary>Akka's serializer of sharding messages, but a coordinator's state has the same bytes on every node.</summary>
+/// <summary>
+/// Extends Akka's serializer of sharding messages so that a coordinator's state has the same bytes on every node.
+/// </summary>
 /// <remarks>
-/// Replicators compare digests of those bytes. Akka writes the shards in the order of their hash codes, which differ between
-/// processes, so nodes would send each other the whole state twice a second for ever. Akka's own serializer reads the result.
+/// Replicators compare digests of those bytes. Akka writes the shards in the order of their hash codes, which differ
+/// between processes, so nodes would send each other the whole state twice a second for ever. Akka's own serializer
+/// reads the result.
 /// </remarks>
 internal sealed class StableShardingSerializer(ExtendedActorSystem system) : ClusterShardingMessageSerializer(system)
 {

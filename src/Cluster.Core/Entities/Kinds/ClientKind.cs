@@ -5,18 +5,28 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Entities;
 
-/// <summary>A kind of entity as clients use it, for a gateway, which does not know its types. Thread-safe.</summary>
+/// <summary>
+/// A kind of entity as the gateway uses it for clients, without knowing its state, command and event types.
+/// Thread-safe.
+/// </summary>
 internal interface IClientKind
 {
-    /// <summary>The service that opens the kind to clients.</summary>
+    /// <summary>
+    /// The type of the policy service that the application must register to open this kind to clients.
+    /// </summary>
     Type PolicyType { get; }
 
-    /// <summary>Reads a client's command, and writes it as the application would. Null if no command has that name.</summary>
-    /// <exception cref="JsonException">The data does not fit the command. The message may be shown to the client.</exception>
+    /// <summary>
+    /// Parses a client's command, and serializes it again with the application's settings. Returns null if no command
+    /// has that name.
+    /// </summary>
+    /// <exception cref="JsonException">
+    /// The data does not fit the command. The message may be shown to the client.
+    /// </exception>
     (NamedJson Written, object Command)? ReadCommand(NamedJson sent);
 
-    /// <summary>A stored event under its current name, and with its current properties.</summary>
-    /// <exception cref="InvalidDataException">It cannot be read.</exception>
+    /// <summary>Converts a stored event to its current name and properties.</summary>
+    /// <exception cref="InvalidDataException">The event cannot be read.</exception>
     NamedJson Upgraded(NamedJson stored);
 
     ValueTask<bool> MaySendAsync(
@@ -51,7 +61,8 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
         }
         catch (InvalidDataException cause)
         {
-            // Any other exception is of the application's constructors or converters, and its text is not meant for clients.
+            // Any other exception comes from the application's constructors or converters, and its text is not meant
+            // for clients.
             throw cause.InnerException as JsonException
                 ?? new JsonException(
                     cause.InnerException is null ? cause.Message : "One of its values is not accepted.",
@@ -80,7 +91,9 @@ internal sealed class ClientKind<TState, TCommand, TEvent>(
     private static IEntityPolicy<TState, TCommand, TEvent> PolicyOf(IServiceProvider scope) =>
         scope.GetRequiredService<IEntityPolicy<TState, TCommand, TEvent>>();
 
-    /// <summary>The rules rely on their types, so a client must give a value for each parameter that cannot be null.</summary>
+    /// <summary>
+    /// The rules rely on their types, so a client must give a value for each parameter that cannot be null.
+    /// </summary>
     private static JsonSerializerOptions Strict(JsonSerializerOptions json)
     {
         var strict = new JsonSerializerOptions(json)

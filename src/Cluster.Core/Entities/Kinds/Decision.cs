@@ -1,6 +1,9 @@
 namespace ActorCluster.Entities;
 
-/// <summary>Makes the results of <see cref="IEntityRules{TState, TCommand, TEvent}.Decide"/>. A single event needs no call.</summary>
+/// <summary>
+/// Creates the results of <see cref="IEntityRules{TState, TCommand, TEvent}.Decide"/>. A single event can be returned
+/// directly.
+/// </summary>
 public sealed class Decision
 {
     private Decision(string? rejection) => Rejection = rejection;
@@ -35,16 +38,16 @@ public sealed class Decision<TEvent>
         Rejection = rejection;
     }
 
-    /// <summary>In their order; none if the command is rejected.</summary>
+    /// <summary>The events, in order; empty if the command is rejected.</summary>
     public IReadOnlyList<TEvent> Events { get; }
 
-    /// <summary>Null if the command is accepted.</summary>
+    /// <summary>The reason for the rejection; null if the command is accepted.</summary>
     public string? Rejection { get; }
 
     /// <summary>Accepts a command with one event.</summary>
     public static implicit operator Decision<TEvent>(TEvent happened) => new([happened], null);
 
-    /// <summary>A decision without events.</summary>
+    /// <summary>Converts a decision that has no events.</summary>
     public static implicit operator Decision<TEvent>(Decision decision) =>
         new([], (decision ?? throw new ArgumentNullException(nameof(decision))).Rejection);
 }

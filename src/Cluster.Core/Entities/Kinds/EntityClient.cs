@@ -12,8 +12,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
 {
     private readonly EntityKind<TState, TCommand, TEvent> _kind = kinds.Find<EntityKind<TState, TCommand, TEvent>>()
         ?? throw new InvalidOperationException(
-            $"No kind of entity has the types {typeof(TState).Name}, {typeof(TCommand).Name} and {typeof(TEvent).Name}. "
-                + "Call WithEntities inside AddAkka."
+            $"No kind of entity has the types {typeof(TState).Name}, {typeof(TCommand).Name} and "
+                + $"{typeof(TEvent).Name}. Call WithEntities inside AddAkka."
         );
 
     private readonly EntityCalls _calls = kinds.Host.Calls;
@@ -32,7 +32,10 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
         if (user is not null)
             EntityLimits.ExpectName(user, nameof(user));
         if (once == Guid.Empty)
-            throw new ArgumentException("The empty Guid is no idempotency key. Give null for none.", nameof(once));
+            throw new ArgumentException(
+                "The empty Guid is not a valid idempotency key. Pass null for none.",
+                nameof(once)
+            );
         NamedJson written;
         try
         {
@@ -85,21 +88,21 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
             )
             : new EntityException(
                 $"Entity {EntityKind.Describe(key)} cannot be read: {cause.Message}",
-                false,
-                false,
+                mayHaveTakenEffect: false,
+                isTransient: false,
                 cause
             );
 
     private static async Task<JsonResult> ResultAsync(
         string key,
-        Task<JsonResult> answer,
+        Task<JsonResult> reply,
         bool isCommand,
         CancellationToken cancel
     )
     {
         try
         {
-            var result = await answer.WaitAsync(cancel).ConfigureAwait(false);
+            var result = await reply.WaitAsync(cancel).ConfigureAwait(false);
             return result.Error is null
                 ? result
                 : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false);
@@ -128,8 +131,8 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
 
     private async Task<EntityView<TState>> GetByKeyAsync(string key, CancellationToken cancel)
     {
-        var answer = JsonQuery.AskAsync(_calls, key, withState: true);
-        var result = await ResultAsync(key, answer, isCommand: false, cancel).ConfigureAwait(false);
+        var reply = JsonQuery.AskAsync(_calls, key, withState: true);
+        var result = await ResultAsync(key, reply, isCommand: false, cancel).ConfigureAwait(false);
         try
         {
             return new EntityView<TState>(_kind.ReadState(result.State!), result.Seq);
@@ -172,8 +175,9 @@ internal sealed class EntityClient<TState, TCommand, TEvent>(EntityKindsFeature 
     }
 
     /// <summary>
-    /// An entity that cannot be loaded answers no subscription, so it is asked first. A restore may have removed the cursor's
-    /// event.
+    /// Returns the cursor to start from, which is limited to the entity's newest event because a restore may have
+    /// removed later ones. The query also reveals an entity that cannot be loaded, which would never acknowledge a
+    /// subscription.
     /// </summary>
     private async Task<long> StartAsync(string key, long after, CancellationToken cancel)
     {

@@ -9,21 +9,21 @@ namespace ActorCluster.Entities;
 /// <summary>One of the application's kinds of entity, for code that does not know its types.</summary>
 internal abstract class EntityKind(string name)
 {
-    /// <summary>Begins the keys of the application's entities. No other key has it.</summary>
-    private const char Mark = '\u0005';
+    /// <summary>The first character of the keys of the application's entities. No other key begins with it.</summary>
+    private const char KeyMarker = '\u0005';
 
     private const string IdPrefix = "entity/";
 
-    private readonly string _keyPrefix = $"{Mark}{name}/";
+    private readonly string _keyPrefix = $"{KeyMarker}{name}/";
 
     public string Name => name;
 
     public static string PersistenceIdOf(string key) => string.Concat(IdPrefix, key.AsSpan(1));
 
     public static string KeyOfPersistenceId(string id) =>
-        id.StartsWith(IdPrefix, StringComparison.Ordinal) ? Mark + id[IdPrefix.Length..] : "";
+        id.StartsWith(IdPrefix, StringComparison.Ordinal) ? KeyMarker + id[IdPrefix.Length..] : "";
 
-    /// <summary>For messages, such as "auction/lot-7".</summary>
+    /// <summary>Returns an entity's name for error messages, such as "auction/lot-7".</summary>
     public static string Describe(string key) => key[1..];
 
     public string KeyOf(string id) => _keyPrefix + id;
@@ -37,7 +37,7 @@ internal abstract class EntityKind(string name)
     public abstract IClientKind ForClients();
 }
 
-/// <summary>The rules of a kind, with the JSON of its types. Thread-safe.</summary>
+/// <summary>The rules of a kind of entity, with the JSON serialization of its types. Thread-safe.</summary>
 internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     where TState : notnull
     where TCommand : class
@@ -75,7 +75,10 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
 
     public byte[] InitialJson { get; }
 
-    /// <summary>Also changes with the state's properties, since a snapshot would lack the value of a new one.</summary>
+    /// <summary>
+    /// The version of snapshots. It also changes with the state's properties, since an older snapshot would lack the
+    /// value of a new one.
+    /// </summary>
     public string StateVersion { get; }
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
@@ -93,7 +96,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public TState ReadState(byte[] json) => (TState)JsonRoundTrip.Read(json, typeof(TState), _json, "state");
 
     /// <summary>Reads a stored event, of this version or an older one.</summary>
-    /// <exception cref="InvalidDataException">It is unknown, or does not fit its type.</exception>
+    /// <exception cref="InvalidDataException">The event is unknown, or does not fit its type.</exception>
     public TEvent ReadEvent(NamedJson stored) =>
         Events.Read(stored)
         ?? Upgrade(stored)

@@ -13,7 +13,7 @@ namespace ActorCluster.Entities;
 /// <summary>The shard region and the timers of one of the application's kinds of entity.</summary>
 internal sealed class EntityKindFeature : RegionFeature
 {
-    /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
+    /// <summary>All nodes must use the same number, for the whole lifetime of a cluster.</summary>
     private const int Shards = 64;
 
     private static readonly HashCodeMessageExtractor s_extractor = HashCodeMessageExtractor.Create(Shards, message =>
@@ -25,9 +25,9 @@ internal sealed class EntityKindFeature : RegionFeature
     private readonly TimerTable _timers;
 
     /// <param name="node">The node's state.</param>
-    /// <param name="host">Reaches all entities.</param>
-    /// <param name="kind">What it hosts.</param>
-    /// <param name="role">Of the members that host it; null for <see cref="OwnRole"/>.</param>
+    /// <param name="host">The node's services for entities.</param>
+    /// <param name="kind">The kind of entity.</param>
+    /// <param name="role">The role of the members that host the kind; null for <see cref="OwnRole"/>.</param>
     public EntityKindFeature(NodeState node, EntityHost host, EntityKind kind, string? role)
         : base(node, $"entity-{kind.Name}")
     {
@@ -50,8 +50,9 @@ internal sealed class EntityKindFeature : RegionFeature
     public EntityKind Kind { get; }
 
     /// <summary>
-    /// The role that the nodes with this kind give themselves; null if the application has named one. Without a role, Akka.NET would expect
-    /// the shard coordinator on the oldest member, which may lack the kind during a rolling update.
+    /// The role that the nodes with this kind give themselves; null if the application has named one. Without a role,
+    /// Akka.NET would expect the shard coordinator on the oldest member, which may lack the kind during a rolling
+    /// update.
     /// </summary>
     public string? OwnRole { get; }
 
@@ -98,7 +99,10 @@ internal sealed class EntityKindFeature : RegionFeature
         return region;
     }
 
-    /// <summary>The leader of the role polls, as nodes of 0.3.0 expect, unless it drains.</summary>
+    /// <summary>
+    /// Returns whether this node polls the timers. The role's leader does, as nodes of 0.3.0 expect, unless it is
+    /// draining.
+    /// </summary>
     private bool PollsHere(Cluster cluster)
     {
         var leader = cluster.State.RoleLeader(Plan!.Role);

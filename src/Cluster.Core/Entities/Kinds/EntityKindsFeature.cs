@@ -4,18 +4,20 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Entities;
 
-/// <summary>What the application's kinds of entity share on a node.</summary>
-/// <param name="host">Reaches all entities.</param>
+/// <summary>
+/// The services that all of the application's kinds of entity share on a node: the timer table and the fanouts.
+/// </summary>
+/// <param name="host">The node's services for entities.</param>
 /// <param name="regions">The node's regions, to which the kinds are added.</param>
 internal sealed class EntityKindsFeature(EntityHost host, List<RegionFeature> regions) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("entities", 1, TimerTable.Statements)];
 
-    private readonly Lazy<JsonRelays> _relays = new(() => new JsonRelays(host));
+    private readonly Lazy<JsonRelays> _fanouts = new(() => new JsonRelays(host));
 
     public EntityHost Host => host;
 
-    public JsonRelays Relays => _relays.Value;
+    public JsonRelays Relays => _fanouts.Value;
 
     public IEnumerable<EntityKind> Kinds => regions.OfType<EntityKindFeature>().Select(feature => feature.Kind);
 
@@ -28,8 +30,8 @@ internal sealed class EntityKindsFeature(EntityHost host, List<RegionFeature> re
 
     public override Task StoppedAsync()
     {
-        if (_relays.IsValueCreated)
-            _relays.Value.Dispose();
+        if (_fanouts.IsValueCreated)
+            _fanouts.Value.Dispose();
         return Task.CompletedTask;
     }
 }

@@ -1,6 +1,8 @@
 namespace ActorCluster.Entities;
 
-/// <summary>The sizes of the application's entities. Each message must fit into <see cref="FrameBudget.Bytes"/>.</summary>
+/// <summary>
+/// The size limits of the application's entities. Each message must fit into <see cref="FrameBudget.Bytes"/>.
+/// </summary>
 internal static class EntityLimits
 {
     public const int NameCharacters = 128;
@@ -9,8 +11,8 @@ internal static class EntityLimits
     public const int StateBytes = 100 * 1024;
     public const int EventsPerCommand = 100;
 
-    /// <summary>For an id or a user.</summary>
-    /// <exception cref="ArgumentException">It is empty, too long or no plain text.</exception>
+    /// <summary>Validates an entity id or a user id.</summary>
+    /// <exception cref="ArgumentException">The name is empty, too long or not plain text.</exception>
     public static void ExpectName(string name, string parameter)
     {
         ArgumentNullException.ThrowIfNull(name, parameter);

@@ -7,16 +7,20 @@ namespace ActorCluster.Entities;
 public sealed class EntityOptions
 {
     /// <summary>
-    /// Only members with this Akka.Cluster role host the entities, and each of them must have the kind. By default, the nodes that have
-    /// the kind host it.
+    /// Only members with this Akka.Cluster role host the entities, and each of them must have the kind. By default, the
+    /// nodes that have the kind host it.
     /// </summary>
     public string? Role { get; set; }
 
-    /// <summary>For states, commands and events. By default it has public properties and fields, in camel case.</summary>
+    /// <summary>
+    /// The serializer options for states, commands and events. By default, public properties and fields are written in
+    /// camel case.
+    /// </summary>
     public JsonSerializerOptions Json { get; set; } =
         new(JsonSerializerDefaults.Web)
         {
             IncludeFields = true,
-            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, // Else text outside ASCII would take six bytes a character.
+            // Otherwise each character outside ASCII would take six bytes.
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         };
 }

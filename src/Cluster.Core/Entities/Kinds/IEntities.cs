@@ -4,8 +4,8 @@ namespace ActorCluster.Entities;
 
 /// <summary>The entities of one kind, from any node that has called <c>WithEntities</c> for it. Thread-safe.</summary>
 /// <remarks>
-/// An id has 1 to 128 characters and no control characters; it is compared exactly. Every entity exists, in the initial state. Calls are
-/// retried through a failover for <c>Cluster:Limits:AskTimeout</c>.
+/// An id has 1 to 128 characters and no control characters; it is compared exactly. Every entity exists, in the initial
+/// state. Calls are retried through a failover for <c>Cluster:Limits:AskTimeout</c>.
 /// </remarks>
 public interface IEntities<TState, TCommand, TEvent>
     where TState : notnull
@@ -13,18 +13,20 @@ public interface IEntities<TState, TCommand, TEvent>
     where TEvent : class
 {
     /// <summary>Sends a command, and returns when its events are committed or it is rejected.</summary>
-    /// <param name="id">The entity's.</param>
-    /// <param name="command">What is asked.</param>
+    /// <param name="id">The entity's id.</param>
+    /// <param name="command">The command.</param>
     /// <param name="user">For <see cref="CommandContext.User"/>; it is stored with the events.</param>
     /// <param name="once">
-    /// An idempotency key. For a day, and among the entity's last 60,000 events, a call with the same key returns the first reply that
-    /// had events, and has no effect.
+    /// An idempotency key. For a day, and among the entity's last 60,000 events, a call with the same key returns the
+    /// first reply that had events, and has no effect.
     /// </param>
     /// <param name="cancel">Stops the wait; the command may still take effect.</param>
     /// <exception cref="ArgumentException">
     /// The id or user is invalid, or the command has no name, is too large or cannot be serialized.
     /// </exception>
-    /// <exception cref="EntityException">There was no reply, the rules have failed, or the key was used for another command.</exception>
+    /// <exception cref="EntityException">
+    /// There was no reply, the rules have failed, or the key was used for another command.
+    /// </exception>
     Task<EntityReply> SendAsync(
         string id,
         TCommand command,
@@ -33,42 +35,49 @@ public interface IEntities<TState, TCommand, TEvent>
         CancellationToken cancel = default
     );
 
-    /// <summary>The state, with every command that was acknowledged before this call on any node.</summary>
+    /// <summary>
+    /// Returns the state. It includes every command that was acknowledged on any node before this call.
+    /// </summary>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
     /// <exception cref="EntityException">There was no reply.</exception>
     Task<EntityView<TState>> GetAsync(string id, CancellationToken cancel = default);
 
     /// <summary>
-    /// The committed events, in order, each once and without a gap. The stream waits through failures, and never ends by itself.
+    /// Streams the committed events in order, each once and without a gap. The stream waits through failures, and never
+    /// ends by itself.
     /// </summary>
-    /// <param name="id">The entity's.</param>
+    /// <param name="id">The entity's id.</param>
     /// <param name="after">The sequence number of the last event that the caller has; 0 for all events.</param>
-    /// <param name="cancel">Ends it.</param>
+    /// <param name="cancel">Ends the stream.</param>
     /// <exception cref="ArgumentException">The id is invalid, or <paramref name="after"/> is negative.</exception>
     /// <exception cref="EntityException">An event cannot be read.</exception>
     IAsyncEnumerable<EntityEntry<TEvent>> ListenAsync(string id, long after = 0, CancellationToken cancel = default);
 
-    /// <summary>Reads an event of Akka.Persistence.Query; null if it is none of this kind.</summary>
-    /// <exception cref="EntityException">It cannot be read.</exception>
+    /// <summary>
+    /// Decodes an event from Akka.Persistence.Query. Returns null if it does not belong to this kind of entity.
+    /// </summary>
+    /// <exception cref="EntityException">The event cannot be read.</exception>
     EntityEntry<TEvent>? Read(EventEnvelope envelope);
 }
 
-/// <summary>What an entity made of a command.</summary>
-/// <param name="Seq">The sequence number of the command's last event; without events, that of the entity's newest one.</param>
+/// <summary>An entity's reply to a command.</summary>
+/// <param name="Seq">
+/// The sequence number of the command's last event; without events, that of the entity's newest one.
+/// </param>
 /// <param name="Rejection">The reason that the rules gave; null if they accepted it.</param>
 public sealed record EntityReply(long Seq, string? Rejection = null);
 
 /// <summary>An entity's state.</summary>
-/// <param name="State">After all its events.</param>
-/// <param name="Seq">The sequence number of its newest event, after which a stream goes on; 0 for none.</param>
+/// <param name="State">The state after all events.</param>
+/// <param name="Seq">The sequence number of the newest event, after which a stream can continue; 0 for none.</param>
 public sealed record EntityView<TState>(TState State, long Seq);
 
 /// <summary>A committed event.</summary>
-/// <param name="Id">The entity's.</param>
+/// <param name="Id">The entity's id.</param>
 /// <param name="Seq">Its sequence number, without gaps from 1.</param>
 /// <param name="At">When it was decided.</param>
 /// <param name="User">The user whose command caused it; null for none.</param>
-/// <param name="Event">What happened.</param>
+/// <param name="Event">The event.</param>
 public sealed record EntityEntry<TEvent>(string Id, long Seq, DateTimeOffset At, string? User, TEvent Event);
 
 /// <summary>A call to an entity has failed.</summary>
@@ -79,9 +88,11 @@ public sealed record EntityEntry<TEvent>(string Id, long Seq, DateTimeOffset At,
 public sealed class EntityException(string message, bool mayHaveTakenEffect, bool isTransient, Exception? inner = null)
     : Exception(message, inner)
 {
-    /// <summary>Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.</summary>
+    /// <summary>
+    /// Whether the call may have taken effect, or still may. Retry it with the same idempotency key to be sure.
+    /// </summary>
     public bool MayHaveTakenEffect { get; } = mayHaveTakenEffect;
 
-    /// <summary>The same call may succeed later.</summary>
+    /// <summary>Whether the same call may succeed later.</summary>
     public bool IsTransient { get; } = isTransient;
 }

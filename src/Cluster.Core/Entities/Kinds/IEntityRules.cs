@@ -2,14 +2,16 @@ using System.Text.Json;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The rules of a kind of entity: pure functions that use no clock, randomness or IO. One instance serves all entities.</summary>
+/// <summary>
+/// The rules of a kind of entity: pure functions that use no clock, randomness or IO. One instance serves all entities.
+/// </summary>
 /// <remarks>
 /// All three types are stored or sent as JSON. Give each command and event a name that never changes, by
 /// <see cref="System.Text.Json.Serialization.JsonDerivedTypeAttribute"/> on its base type.
 /// </remarks>
-/// <typeparam name="TState">What an entity knows. It must be immutable, and at most 100 KB of JSON.</typeparam>
-/// <typeparam name="TCommand">The base type of what it is asked to do; at most 32 KB of JSON each.</typeparam>
-/// <typeparam name="TEvent">The base type of what has happened to it; at most 32 KB of JSON each.</typeparam>
+/// <typeparam name="TState">The entity's state. It must be immutable, and at most 100 KB of JSON.</typeparam>
+/// <typeparam name="TCommand">The base type of the commands; at most 32 KB of JSON each.</typeparam>
+/// <typeparam name="TEvent">The base type of the events; at most 32 KB of JSON each.</typeparam>
 public interface IEntityRules<TState, TCommand, TEvent>
     where TState : notnull
     where TCommand : class
@@ -19,29 +21,38 @@ public interface IEntityRules<TState, TCommand, TEvent>
     TState Initial { get; }
 
     /// <summary>
-    /// Raise it when <see cref="Apply"/> gives stored events another meaning. Snapshots of other versions are then ignored.
+    /// Raise it when <see cref="Apply"/> gives stored events another meaning. Snapshots of other versions are then
+    /// ignored.
     /// </summary>
     int StateVersion => 1;
 
-    /// <summary>Returns the events of a command, or its rejection. If it throws, the call fails and nothing is stored.</summary>
+    /// <summary>
+    /// Returns the events of a command, or its rejection. If it throws, the call fails and nothing is stored.
+    /// </summary>
     Decision<TEvent> Decide(TState state, TCommand command, CommandContext context);
 
-    /// <summary>Returns the state after an event. It is also called for stored events, whenever the entity is loaded.</summary>
+    /// <summary>
+    /// Returns the state after an event. It is also called for stored events, whenever the entity is loaded.
+    /// </summary>
     TState Apply(TState state, TEvent happened);
 
     /// <summary>
-    /// The command that an entity in this state sends itself, and when; null for none. It fires once for as long as time and command
-    /// stay the same: also if the entity is unloaded or its node has died, and before any command that arrives after that time.
+    /// Returns the command that an entity in this state sends itself, and when; null for none. The timer fires once for
+    /// as long as its time and command stay the same. It fires even if the entity is unloaded or its node has crashed,
+    /// and before any command that arrives after its time.
     /// </summary>
     EntityTimer<TCommand>? TimerOf(TState state) => null;
 
-    /// <summary>Reads a stored event whose name no current type has; null if it is unknown, so that the entity cannot be loaded.</summary>
+    /// <summary>
+    /// Converts a stored event whose name no current type has. Return null if the name is unknown; the entity then
+    /// cannot be loaded.
+    /// </summary>
     /// <param name="name">The name under which it was stored.</param>
     /// <param name="data">Its JSON.</param>
     TEvent? Upgrade(string name, JsonElement data) => null;
 }
 
-/// <summary>What the rules know of a command beside its content.</summary>
+/// <summary>The circumstances in which a command is decided.</summary>
 /// <param name="Id">The entity's id.</param>
 /// <param name="User">The user who sent it; null for the application itself, and for a timer.</param>
 /// <param name="Now">The time on the entity's node, in whole milliseconds. The events are stored with it.</param>
@@ -49,5 +60,5 @@ public readonly record struct CommandContext(string Id, string? User, DateTimeOf
 
 /// <summary>A command that an entity sends itself.</summary>
 /// <param name="At">The earliest time, in whole milliseconds.</param>
-/// <param name="Command">What is decided then.</param>
+/// <param name="Command">The command that is decided at that time.</param>
 public sealed record EntityTimer<TCommand>(DateTimeOffset At, TCommand Command);

@@ -7,7 +7,9 @@ namespace ActorCluster.Entities;
 /// <summary>A command or an event, under its stable name.</summary>
 internal readonly record struct NamedJson(string Name, byte[] Json);
 
-/// <summary>Writes and reads the types that derive from one base type. It never creates a type that the base type does not list.</summary>
+/// <summary>
+/// Writes and reads the types that derive from one base type. It never creates a type that the base type does not list.
+/// </summary>
 internal sealed class JsonCodec<T>
     where T : class
 {
@@ -16,23 +18,25 @@ internal sealed class JsonCodec<T>
     private readonly FrozenDictionary<string, Type> _types;
     private readonly FrozenDictionary<Type, string> _names;
 
-    /// <param name="options">The application's.</param>
-    /// <param name="noun">"command" or "event". It is also the name if <typeparamref name="T"/> is sealed.</param>
+    /// <param name="options">The application's serializer options.</param>
+    /// <param name="noun">
+    /// "command" or "event", for error messages. It is also the stored name if <typeparamref name="T"/> is sealed.
+    /// </param>
     /// <exception cref="InvalidOperationException">The types have no stable names.</exception>
     public JsonCodec(JsonSerializerOptions options, string noun)
     {
         _options = options;
         _noun = noun;
         var listed = options.GetTypeInfo(typeof(T)).PolymorphismOptions?.DerivedTypes ?? [];
-        if (
+        var hasStableNames =
             listed.Count == 0
-                ? !typeof(T).IsSealed
-                : listed.Any(type => type.TypeDiscriminator is not string name || !PlainName.Is(name))
-        )
+                ? typeof(T).IsSealed
+                : listed.All(type => type.TypeDiscriminator is string name && PlainName.Is(name));
+        if (!hasStableNames)
         {
             throw new InvalidOperationException(
-                $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on {typeof(T).Name} for each; "
-                    + $"{PlainName.Mend}."
+                $"Each {noun} needs a name that never changes. Put [JsonDerivedType(typeof(...), \"name\")] on "
+                    + $"{typeof(T).Name} for each; {PlainName.Mend}."
             );
         }
 
@@ -47,7 +51,10 @@ internal sealed class JsonCodec<T>
         _names = _types.ToFrozenDictionary(named => named.Value, named => named.Key);
     }
 
-    /// <exception cref="InvalidDataException">It has no name, is too large, or would not read back as it is.</exception>
+    /// <summary>Serializes a value, and also returns the copy that deserializing it gives.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The value has no name, is too large, or does not survive a round trip.
+    /// </exception>
     public (NamedJson Written, T ReadBack) Write(T value)
     {
         if (!_names.TryGetValue(value.GetType(), out var name))
@@ -64,7 +71,7 @@ internal sealed class JsonCodec<T>
         && JsonSerializer.Serialize(one, one.GetType(), _options)
             == JsonSerializer.Serialize(other, other.GetType(), _options);
 
-    /// <summary>Null if no type has that name.</summary>
+    /// <summary>Deserializes a value. Returns null if no type has that name.</summary>
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>
     public T? Read(NamedJson named) =>
         _types.TryGetValue(named.Name, out var type) ? (T)JsonRoundTrip.Read(named.Json, type, _options, _noun) : null;

@@ -4,25 +4,31 @@ using Akka.Event;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The actor of one of the application's entities. It keeps the row of its timer in step with its events.</summary>
+/// <summary>
+/// The actor of one of the application's entities. It keeps the entity's row in <see cref="TimerTable"/> consistent
+/// with its events.
+/// </summary>
 internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup, IJsonMemory memory, TimerTable timers)
     : EntityActor(key, EntityKind.PersistenceIdOf(key), setup, memory)
 {
-    /// <summary>A timer may set one that is due already, as a repeating one does after an outage.</summary>
+    /// <summary>
+    /// A timer's command may set another timer that is already due, as a repeating timer does after an outage.
+    /// </summary>
     private const int TimersPerTurn = 1_000;
 
     private const long Unknown = -1;
 
     private readonly IJsonMemory _memory = memory;
 
-    /// <summary>The time in the timer's row; 0 if there is none.</summary>
+    /// <summary>The due time in the timer's row; 0 if there is no row, or <see cref="Unknown"/>.</summary>
     private long _rowDue;
     private bool _hasLoggedFailure;
 
     protected override string Description => $"Entity {EntityKind.Describe(Key)}";
 
     /// <summary>
-    /// New rules may give a stored state a timer that has no row yet. If this write fails, the next event makes up for it.
+    /// Repairs the timer's row, because new rules may give a stored state a timer that has no row yet. If this write
+    /// fails, the next event writes the row.
     /// </summary>
     protected override void OnRecovered()
     {
@@ -47,18 +53,21 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         var timerError = FireDueTimers(now);
         if (timerError is null && IsDue(now))
         {
-            var behind = new EntityFailure(HostFailure.Unavailable, $"{Description} is catching up with its timers.");
-            ReplyAfterCommit(sender, EntityAnswer.Failed(request.Number, behind));
+            var catchingUp = new EntityFailure(
+                HostFailure.Unavailable,
+                $"{Description} is catching up with its timers."
+            );
+            ReplyAfterCommit(sender, EntityAnswer.Failed(request.Number, catchingUp));
         }
         else if (request is JsonCall call)
         {
-            Take(call, sender, now);
+            HandleCall(call, sender, now);
         }
         else
         {
             var result = request is JsonQuery { WithState: true }
-                ? _memory.Query(true)
-                : _memory.Query(false) with
+                ? _memory.Query(withState: true)
+                : _memory.Query(withState: false) with
                 {
                     Error = timerError,
                 };
@@ -66,26 +75,29 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         }
     }
 
-    private void Take(JsonCall call, IActorRef caller, long nowUnixMs)
+    private void HandleCall(JsonCall call, IActorRef caller, long nowUnixMs)
     {
         var turn = _memory.Take(call, nowUnixMs);
-        Carry(turn);
-        var answer = new EntityAnswer(call.Number, turn.Result);
+        WriteTurn(turn);
+        var reply = new EntityAnswer(call.Number, turn.Result);
         if (turn.Events.Count > 0 || turn.IsRetry)
-            ReplyAfterCommit(caller, answer);
+            ReplyAfterCommit(caller, reply);
         else
-            ReplyAfterConfirmation(caller, answer);
+            ReplyAfterConfirmation(caller, reply);
     }
 
     private bool IsDue(long nowUnixMs) => _memory.TimerDue is > 0 and var due && due <= nowUnixMs;
 
-    /// <summary>Returns why a timer has failed; null if none has. Commands go on meanwhile, since one of them may be the repair.</summary>
+    /// <summary>
+    /// Fires the due timers. Returns the error if one failed; otherwise null. Commands are still handled after a
+    /// failure, since one of them may fix it.
+    /// </summary>
     private string? FireDueTimers(long nowUnixMs)
     {
         for (var i = 0; i < TimersPerTurn && IsDue(nowUnixMs); i++)
         {
             var turn = _memory.Fire(nowUnixMs);
-            Carry(turn);
+            WriteTurn(turn);
             if (turn.Result.Error is { } error)
                 return error;
         }
@@ -93,11 +105,14 @@ internal sealed class JsonEntityActor(string key, string kind, EntitySetup setup
         return null;
     }
 
-    private void Carry(JsonTurn turn)
+    /// <summary>
+    /// Queues a turn's events for writing. The last one also updates the timer's row, if the timer has changed.
+    /// </summary>
+    private void WriteTurn(JsonTurn turn)
     {
         if (turn.Cause is not null && !_hasLoggedFailure)
         {
-            _hasLoggedFailure = true; // Each caller is told, and a client could fill the log.
+            _hasLoggedFailure = true; // Log only once: each caller gets the error, and a client could flood the log.
             Log.Warning(
                 turn.Cause,
                 "{0} could not carry out a command, and has stored nothing of it: {1}",

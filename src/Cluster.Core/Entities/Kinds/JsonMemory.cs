@@ -2,15 +2,18 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
 
-/// <summary>What an entity made of a command or a timer.</summary>
+/// <summary>The outcome of a command or a timer.</summary>
 /// <param name="Result">The reply.</param>
-/// <param name="Events">To be committed before the reply is sent.</param>
+/// <param name="Events">The events that must be committed before the reply is sent.</param>
 internal readonly record struct JsonTurn(JsonResult Result, IReadOnlyList<JsonEvent> Events)
 {
-    /// <summary>It is a retry of a committed command, so the reply holds whatever another owner may have written.</summary>
+    /// <summary>
+    /// Whether the command is a retry of a committed one. The reply is then valid even if another node has taken the
+    /// entity over.
+    /// </summary>
     public bool IsRetry { get; init; }
 
-    /// <summary>What the application's code has thrown, for the log.</summary>
+    /// <summary>The exception that the application's code threw, for the log; null for none.</summary>
     public Exception? Cause { get; init; }
 }
 
@@ -23,14 +26,15 @@ internal interface IJsonMemory : IEntityMemory
     /// <summary>Decides on a command, and applies its events.</summary>
     JsonTurn Take(JsonCall call, long nowUnixMs);
 
-    /// <summary>The same for the timer's command. Call it only if the timer is due.</summary>
+    /// <summary>Decides on the timer's command, and applies its events. Call it only if the timer is due.</summary>
     JsonTurn Fire(long nowUnixMs);
 
     JsonResult Query(bool withState);
 }
 
 /// <summary>
-/// Runs the application's rules for one entity. A command changes it only if all its events and the new state can be stored.
+/// Runs the application's rules for one entity. A command changes it only if all its events and the new state can be
+/// stored.
 /// </summary>
 internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TCommand, TEvent> kind, string id)
     : IJsonMemory
@@ -38,23 +42,26 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     where TCommand : class
     where TEvent : class
 {
-    /// <summary>So many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
+    /// <summary>This many bytes of state count as one entry for <see cref="SnapshotRule"/>.</summary>
     private const int BytesPerEntry = 32;
 
     /// <summary>
-    /// An idempotency key stays for so many events. It is less than the window holds, which would drop the longest idle key.
+    /// An idempotency key is kept for this many events. That is below the capacity of <see cref="CommandWindow"/>,
+    /// which would otherwise drop the longest idle key.
     /// </summary>
     private const int KeyKeptForEvents = 60_000;
 
     private const int TrimEveryEvents = 1_024;
 
     private readonly CommandWindow _window = new();
-    private readonly RecentResults _withoutEvents = new();
+    private readonly RecentResults _resultsWithoutEvents = new();
     private TState _state = kind.Rules.Initial;
 
-    /// <summary>Null after a replay, until it is needed.</summary>
+    /// <summary>The serialized state. It is null after a replay, until it is needed.</summary>
     private byte[]? _stateJson = kind.InitialJson;
     private EntityTimer<TCommand>? _timer;
+
+    /// <summary>The due time of the current timer if it has fired; otherwise 0.</summary>
     private long _timerFired;
     private long _headAt;
 
@@ -68,7 +75,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
     public JsonTurn Take(JsonCall call, long nowUnixMs)
     {
-        if (_withoutEvents.Find(call) is { } first)
+        if (_resultsWithoutEvents.Find(call) is { } first)
             return new JsonTurn(first, []);
         var turn = _window.Find(call.Id, out var executed) switch
         {
@@ -83,16 +90,16 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 "This idempotency key was used for another command. Give each command a key of its own."
             ),
             CommandKnowledge.TooOld => Failed(CommandWindow.TooOld(call.Id).Text),
-            _ => Try(call, nowUnixMs),
+            _ => DecideAndApply(call, nowUnixMs),
         };
         if (turn is { Events.Count: 0, IsRetry: false })
-            _withoutEvents.Add(call, turn.Result, nowUnixMs);
+            _resultsWithoutEvents.Add(call, turn.Result, nowUnixMs);
         return turn;
     }
 
     public JsonTurn Fire(long nowUnixMs)
     {
-        var turn = Try(call: null, nowUnixMs);
+        var turn = DecideAndApply(call: null, nowUnixMs);
         if (turn is { Events.Count: 0, Result.Error: null })
             _timerFired = DueOf(_timer);
         return turn;
@@ -117,10 +124,10 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             throw JournalEvent.Unknown(stored);
         if (seq != Head + 1)
             throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
-        var happened = kind.ReadEvent(row.Content);
+        var domainEvent = kind.ReadEvent(row.Content);
         try
         {
-            _state = Apply(_state, happened);
+            _state = Apply(_state, domainEvent);
             _timer = kind.Rules.TimerOf(_state);
         }
         catch (Exception cause)
@@ -132,7 +139,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
 
         _stateJson = null;
-        Note(row);
+        RecordEvent(row);
     }
 
     public bool TryRestore(object snapshot, long seq)
@@ -147,7 +154,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
         catch (Exception)
         {
-            return false; // If the rules are at fault, the replay says so.
+            return false; // If the rules are the cause, the replay reports the error.
         }
 
         _stateJson = saved.State;
@@ -171,11 +178,12 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
     private static string Shortened(string text) =>
         text.Length <= EntityLimits.TextCharacters ? text : text[..EntityLimits.TextCharacters];
 
-    private JsonTurn Failed(string why) => new(new JsonResult(Head) { Error = Shortened(why) }, []);
+    private JsonTurn Failed(string reason) => new(new JsonResult(Head) { Error = Shortened(reason) }, []);
 
-    /// <param name="call">Null for the timer.</param>
+    /// <summary>Decides on a command and applies its events. An exception becomes an error in the result.</summary>
+    /// <param name="call">The call; null for the timer's command.</param>
     /// <param name="nowUnixMs">The node's time.</param>
-    private JsonTurn Try(JsonCall? call, long nowUnixMs)
+    private JsonTurn DecideAndApply(JsonCall? call, long nowUnixMs)
     {
         try
         {
@@ -183,7 +191,8 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
                 ? _timer!.Command
                 : kind.Commands.Read(call.Command)
                     ?? throw new InvalidDataException(
-                        $"The node that hosts it knows no command '{call.Command.Name}'. It works once all nodes are updated."
+                        $"The node that hosts it knows no command '{call.Command.Name}'. "
+                            + "It works once all nodes are updated."
                     );
             var context = new CommandContext(id, call?.User, DateTimeOffset.FromUnixTimeMilliseconds(nowUnixMs));
             var decision = kind.Rules.Decide(_state, command, context)
@@ -194,15 +203,18 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         }
         catch (Exception cause)
         {
-            var why =
+            var reason =
                 cause is InvalidDataException
                     ? cause.Message
                     : $"The rules have thrown {cause.GetType().Name}: {cause.Message}";
-            return Failed(why) with { Cause = cause };
+            return Failed(reason) with { Cause = cause };
         }
     }
 
-    /// <summary>Takes the events and the state as they read back, so that a replay or a snapshot gives the same state.</summary>
+    /// <summary>
+    /// Applies the events. It uses deserialized copies of the events and the state, so that a replay or a snapshot
+    /// gives the same state.
+    /// </summary>
     private JsonTurn Accept(IReadOnlyList<TEvent> events, JsonCall? call, long nowUnixMs)
     {
         if (events.Count > EntityLimits.EventsPerCommand)
@@ -234,18 +246,21 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
         _stateJson = json;
         _timer = timer;
         foreach (var row in rows)
-            Note(row);
+            RecordEvent(row);
         return new JsonTurn(new JsonResult(Head), rows);
     }
 
-    /// <summary>Several things may be due at the same time, so the command counts too.</summary>
+    /// <summary>
+    /// Returns whether a timer equals the current one. Different timers may be due at the same time, so their commands
+    /// are compared too.
+    /// </summary>
     private bool IsCurrent(EntityTimer<TCommand>? timer) =>
         timer is not null && DueOf(timer) == DueOf(_timer) && kind.Commands.AreSame(timer.Command, _timer!.Command);
 
-    private TState Apply(TState state, TEvent happened) =>
-        kind.Rules.Apply(state, happened) ?? throw new InvalidDataException("Apply has returned null.");
+    private TState Apply(TState state, TEvent domainEvent) =>
+        kind.Rules.Apply(state, domainEvent) ?? throw new InvalidDataException("Apply has returned null.");
 
-    private void Note(JsonEvent row)
+    private void RecordEvent(JsonEvent row)
     {
         Head++;
         _headAt = row.AtUnixMs;

@@ -2,25 +2,31 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
 
-/// <summary>A command for one of the application's entities, which is answered with a <see cref="JsonResult"/>.</summary>
+/// <summary>A command for one of the application's entities. Its reply is a <see cref="JsonResult"/>.</summary>
 internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson Command, string? User)
     : EntityCall(Key, Number, Id, Unordered)
 {
+    private const uint FnvOffsetBasis = 2166136261;
+    private const uint FnvPrime = 16777619;
+
     public override string Method => $"{Key.AsSpan(1, Key.IndexOf('/', StringComparison.Ordinal))}{Command.Name}";
 
     public override int Size =>
         Command.Json.Length + FrameBudget.OfText(Key.Length + Command.Name.Length + (User?.Length ?? 0) + Trace.Length);
 
-    /// <summary>Tells a retry from another command with the same idempotency key. It is stored, so it never changes (FNV-1a).</summary>
+    /// <summary>
+    /// An FNV-1a hash that distinguishes a retry from another command with the same idempotency key. It is never 0. It
+    /// is stored, so its calculation must not change.
+    /// </summary>
     public uint Fingerprint
     {
         get
         {
-            var hash = 2166136261;
+            var hash = FnvOffsetBasis;
             foreach (var character in $"{Command.Name}\n{User}\n")
-                hash = (hash ^ character) * 16777619;
+                hash = (hash ^ character) * FnvPrime;
             foreach (var octet in Command.Json)
-                hash = (hash ^ octet) * 16777619;
+                hash = (hash ^ octet) * FnvPrime;
             return hash | 1;
         }
     }
@@ -29,22 +35,27 @@ internal sealed record JsonCall(string Key, long Number, CommandId Id, NamedJson
 /// <summary>Asks for a <see cref="JsonResult"/>. Like a command, it first fires a timer that is due.</summary>
 internal sealed record JsonQuery(string Key, long Number, bool WithState) : EntityRequest(Key, Number)
 {
-    /// <exception cref="HostException">There was no answer.</exception>
+    /// <exception cref="HostException">There was no reply.</exception>
     public static Task<JsonResult> AskAsync(EntityCalls calls, string key, bool withState = false) =>
         calls.AskAsync<JsonResult>(new JsonQuery(key, calls.NextNumber(), withState));
 }
 
-/// <summary>What one of the application's entities answers.</summary>
-/// <param name="Seq">Of a command's last event; else of the entity's newest one.</param>
+/// <summary>The reply of one of the application's entities to a command or a query.</summary>
+/// <param name="Seq">
+/// The sequence number of the command's last event; without events, that of the entity's newest event.
+/// </param>
 internal sealed record JsonResult(long Seq) : ISized
 {
     /// <inheritdoc cref="Decision{TEvent}.Rejection" />
     public string? Rejection { get; init; }
 
-    /// <summary>Why the command was not decided, or for a query the timer; null if it was. Nothing of it is stored.</summary>
+    /// <summary>
+    /// The error that kept the command, or during a query the timer, from being decided; null for none. Nothing was
+    /// stored for it.
+    /// </summary>
     public string? Error { get; init; }
 
-    /// <summary>For a query that asks for it.</summary>
+    /// <summary>The state as JSON, if a query asked for it; otherwise null.</summary>
     public byte[]? State { get; init; }
 
     /// <summary>For a query: the time of the newest event; 0 if it is not in memory.</summary>
@@ -59,7 +70,7 @@ internal sealed record JsonResult(long Seq) : ISized
 /// <summary>An event of one of the application's entities, as its row keeps it.</summary>
 internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User) : JournalEvent
 {
-    /// <summary>The command whose last event it is; default for none.</summary>
+    /// <summary>The id of the command, on its last event only; otherwise the default value.</summary>
     public CommandId Command { get; init; }
 
     /// <inheritdoc cref="JsonCall.Fingerprint" />
@@ -71,16 +82,20 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     public override JsonItem ToItem(long seq) => new(seq, AtUnixMs, Content, User);
 }
 
-/// <summary>The same, as subscribers get it.</summary>
+/// <summary>A <see cref="JsonEvent"/> as subscribers receive it.</summary>
 internal sealed record JsonItem(long Seq, long AtUnixMs, NamedJson Content, string? User) : EntityItem(Seq, AtUnixMs)
 {
     public override int Size => Content.Json.Length + FrameBudget.OfText(Content.Name.Length + (User?.Length ?? 0));
 }
 
-/// <summary>Saves an entity the replay of its events, which are all kept.</summary>
-/// <param name="Version">It is ignored unless this is <see cref="EntityKind{TState, TCommand, TEvent}.StateVersion"/>.</param>
-/// <param name="State">As JSON.</param>
-/// <param name="TimerFired">As in <see cref="JsonEvent"/>.</param>
+/// <summary>
+/// A snapshot of one of the application's entities. It only shortens the replay; all events are kept.
+/// </summary>
+/// <param name="Version">
+/// The snapshot is ignored unless this equals <see cref="EntityKind{TState, TCommand, TEvent}.StateVersion"/>.
+/// </param>
+/// <param name="State">The state as JSON.</param>
+/// <param name="TimerFired">See <see cref="JsonEvent.TimerFired"/>.</param>
 /// <param name="Clients">The commands whose retry is recognized.</param>
 internal sealed record JsonSnapshot(
     string Version,

@@ -3,7 +3,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The relays of the application's entities on this node. Readers are told of an event that cannot be read.</summary>
+/// <summary>
+/// The fanouts of the application's entities on this node. An event that cannot be read is not logged; its readers get
+/// an exception.
+/// </summary>
 internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host, static _ => { })
 {
     /// <summary>A page of large events stays within a few megabytes.</summary>
@@ -11,7 +14,7 @@ internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host,
 
     private readonly EntityHost _host = host;
 
-    private readonly string _read = $"""
+    private readonly string _readSql = $"""
         SELECT sequence_number, manifest, message FROM {host.Setup.Journal.Store.Table(JournalSchema.Journal)}
         WHERE persistence_id = @id AND sequence_number > @after AND NOT deleted
         ORDER BY sequence_number LIMIT @limit
@@ -26,7 +29,7 @@ internal sealed class JsonRelays(EntityHost host) : EntityRelays<JsonItem>(host,
     protected override async Task<IReadOnlyList<JsonItem>?> ReadJournalAsync(string key, long after, int limit)
     {
         var statement = new StoreStatement(
-            _read,
+            _readSql,
             ("id", EntityKind.PersistenceIdOf(key)),
             ("after", after),
             ("limit", Math.Min(limit, PageMax))

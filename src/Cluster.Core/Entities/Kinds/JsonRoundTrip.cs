@@ -2,10 +2,15 @@ using System.Text.Json;
 
 namespace ActorCluster.Entities;
 
-/// <summary>Serializes the application's values so that a fault shows before anything is stored, and not when it is read.</summary>
+/// <summary>
+/// Serializes the application's values and reads them back, so that an error appears before anything is stored.
+/// </summary>
 internal static class JsonRoundTrip
 {
-    /// <exception cref="InvalidDataException">It cannot be serialized, is too large, or would not read back as it is.</exception>
+    /// <summary>Returns a value's JSON, and the copy that deserializing it gives.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The value cannot be serialized, is too large, or does not survive a round trip.
+    /// </exception>
     public static (byte[] Json, object ReadBack) Of(
         object value,
         Type type,
@@ -21,13 +26,15 @@ internal static class JsonRoundTrip
             );
         var readBack = Read(json, type, options, noun);
         var again = Write(readBack, type, options, noun);
-        return
+        var isUnchanged =
             json.AsSpan().SequenceEqual(again)
-            || JsonElement.DeepEquals(JsonElement.Parse(json), JsonElement.Parse(again))
-            ? (json, readBack)
-            : throw new InvalidDataException(
-                $"The {noun} {type.Name} does not read back as it was written. Give each property a setter or a constructor parameter."
-            );
+            || JsonElement.DeepEquals(JsonElement.Parse(json), JsonElement.Parse(again));
+        if (isUnchanged)
+            return (json, readBack);
+        throw new InvalidDataException(
+            $"The {noun} {type.Name} does not read back as it was written. "
+                + "Give each property a setter or a constructor parameter."
+        );
     }
 
     /// <exception cref="InvalidDataException">The JSON does not fit the type.</exception>

@@ -10,8 +10,8 @@ internal static class JsonRow
 {
     public const string Manifest = "entity.event.v1";
 
-    /// <summary>Deeper than the application's serializer may be set to go.</summary>
-    private static readonly JsonDocumentOptions s_reading = new() { MaxDepth = 1_000 };
+    /// <summary>Allows deeper nesting than the application's serializer is expected to be configured for.</summary>
+    private static readonly JsonDocumentOptions s_readOptions = new() { MaxDepth = 1_000 };
 
     public static byte[] Write(JsonEvent stored)
     {
@@ -39,14 +39,14 @@ internal static class JsonRow
         return bytes.WrittenSpan.ToArray();
     }
 
-    /// <exception cref="InvalidDataException">It is damaged, or of a newer release.</exception>
+    /// <exception cref="InvalidDataException">The row is damaged, or a newer release wrote it.</exception>
     public static JsonEvent Read(string manifest, byte[] bytes)
     {
         if (manifest != Manifest)
             throw new InvalidDataException($"'{manifest}' is of a newer release; update this node.");
         try
         {
-            using var document = JsonDocument.Parse(bytes, s_reading);
+            using var document = JsonDocument.Parse(bytes, s_readOptions);
             var row = document.RootElement;
             var name = row.GetProperty("name").GetString() ?? throw new FormatException("Its name is null.");
             var content = new NamedJson(name, JsonMarshal.GetRawUtf8Value(row.GetProperty("data")).ToArray());

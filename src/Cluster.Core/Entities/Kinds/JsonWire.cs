@@ -3,7 +3,9 @@ using Google.Protobuf;
 
 namespace ActorCluster.Entities;
 
-/// <summary>The messages and snapshots of the application's entities, by <c>entities.proto</c>.</summary>
+/// <summary>
+/// Converts the messages and snapshots of the application's entities to and from those of <c>entities.proto</c>.
+/// </summary>
 internal static class JsonWire
 {
     public static IReadOnlyList<WireType> Types { get; } =

@@ -1,12 +1,13 @@
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// The latest results without events. A call is resent while its answer is under way, and that copy must not be decided anew.
+/// Caches the recent results of commands that produced no events. A call may be resent while its reply is in flight,
+/// and that duplicate must not be decided again.
 /// </summary>
-/// <remarks>Not thread-safe. A caller's own retry has another number, and is decided again.</remarks>
+/// <remarks>Not thread-safe. A retry by the application has a different call number, and is decided again.</remarks>
 internal sealed class RecentResults
 {
-    /// <summary>Longer than a call is resent with the default time limit.</summary>
+    /// <summary>This is longer than a call is resent with the default timeout.</summary>
     private const int KeptMs = 15_000;
 
     private readonly Dictionary<(CommandId Id, long Number), JsonResult> _results = [];

@@ -6,7 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Entities;
 
 /// <summary>
-/// Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer once.
+/// Wakes the entities of one kind whose timers are due. Two nodes may do so at once, since the entity fires each timer
+/// once.
 /// </summary>
 internal sealed partial class TimerPoller(
     string kind,
@@ -18,42 +19,47 @@ internal sealed partial class TimerPoller(
 {
     public static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(250);
 
-    private const int AtOnce = 1_024;
+    private const int ConcurrentWakeUpsMax = 1_024;
 
-    /// <summary>A timer whose rules fail waits so long, so that it does not hold up the others.</summary>
+    /// <summary>The delay after a timer's rules have failed, so that the timer does not hold up the others.</summary>
     private const int RetryFailedAfterMs = 60_000;
 
-    /// <summary>The same for an entity that does not answer.</summary>
+    /// <summary>The delay after an entity did not reply.</summary>
     private const int RetryUnansweredAfterMs = 1_000;
 
-    /// <summary>The wake-ups under way, by persistence id. One that is slow holds up no other.</summary>
+    /// <summary>The wake-ups in progress, by persistence id. A slow one does not delay the others.</summary>
     private readonly Dictionary<string, Task> _waking = new(StringComparer.Ordinal);
 
-    /// <summary>Why the last row could not be moved. It stays due, so its entity is woken again.</summary>
+    /// <summary>
+    /// The error of the last attempt to reschedule a row; null for none. The row stays due, so its entity is woken
+    /// again.
+    /// </summary>
     private volatile ExceptionDispatchInfo? _moveFailure;
 
     private long NowUnixMs => host.Setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     public async Task<NextStep> StepAsync()
     {
-        // Before the query, which may still see the row of a wake-up that ends meanwhile.
+        // Do this before the query, which may still return the row of a wake-up that completes meanwhile.
         foreach (var (id, waking) in _waking)
         {
             if (waking.IsCompleted)
                 _waking.Remove(id);
         }
 
-        var due = await timers.DueAsync(host.Setup.Journal.Reader, kind, NowUnixMs, AtOnce).ConfigureAwait(false);
+        var due = await timers
+            .DueAsync(host.Setup.Journal.Reader, kind, NowUnixMs, ConcurrentWakeUpsMax)
+            .ConfigureAwait(false);
         foreach (var (id, seq) in due)
         {
-            if (_waking.Count < AtOnce && !_waking.ContainsKey(id))
+            if (_waking.Count < ConcurrentWakeUpsMax && !_waking.ContainsKey(id))
                 _waking.Add(id, WakeAsync(id, seq));
         }
 
         if (due.Count == 0)
             _moveFailure = null;
         _moveFailure?.Throw();
-        if (due.Count < AtOnce)
+        if (due.Count < ConcurrentWakeUpsMax)
             return NextStep.AfterPeriod;
         await Task.WhenAny(Task.Delay(PollEvery), Task.WhenAll(_waking.Values)).ConfigureAwait(false);
         return NextStep.After(TimeSpan.Zero);

@@ -2,9 +2,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Entities;
 
-/// <summary>When to wake which entity. The entity's state says what is due then, so a needless row does no harm.</summary>
+/// <summary>
+/// The table that stores when to wake which entity. The entity's state decides what is due then, so a needless row does
+/// no harm.
+/// </summary>
 /// <remarks>
-/// <c>seq</c> is the event that was committed with the row; <c>due</c> is in milliseconds since 1970, by the nodes' clocks.
+/// <c>seq</c> is the event that was committed with the row; <c>due</c> is in milliseconds since 1970, by the nodes'
+/// clocks.
 /// </remarks>
 internal sealed class TimerTable(StoreAddress store)
 {
@@ -12,7 +16,7 @@ internal sealed class TimerTable(StoreAddress store)
 
     private readonly string _table = store.Table(Name);
 
-    /// <summary>The unique key is the index by which due rows are found.</summary>
+    /// <summary>Returns the schema. The unique key serves as the index for finding due rows.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"""
@@ -22,7 +26,9 @@ internal sealed class TimerTable(StoreAddress store)
                 """,
         ];
 
-    /// <summary>For the commit of an event. A time of 0 deletes the row.</summary>
+    /// <summary>
+    /// Returns the statement that sets a timer in the commit of an event. A time of 0 deletes the row.
+    /// </summary>
     public StoreStatement Set(string id, string kind, long seq, long due) =>
         due == 0
             ? new StoreStatement($"DELETE FROM {_table} WHERE persistence_id = @id", ("id", id))
@@ -51,7 +57,7 @@ internal sealed class TimerTable(StoreAddress store)
             ("seq", seq)
         );
 
-    /// <summary>Moves a row or deletes it, unless a later event has written it since.</summary>
+    /// <summary>Reschedules a row, or deletes it for a time of 0, unless a later event has written it since.</summary>
     public StoreStatement Move(string id, long seq, long due) =>
         due == 0
             ? new StoreStatement(
@@ -66,11 +72,15 @@ internal sealed class TimerTable(StoreAddress store)
                 ("due", due)
             );
 
-    /// <summary>The rows of a kind that are due, the earliest first.</summary>
+    /// <summary>Returns the due rows of a kind of entity, the earliest first.</summary>
     public Task<List<(string Id, long Seq)>> DueAsync(StoreReader reader, string kind, long nowUnixMs, int limit) =>
         reader.ReadAsync(
             new StoreStatement(
-                $"SELECT persistence_id, seq FROM {_table} WHERE kind = @kind AND due <= @now ORDER BY due LIMIT @limit",
+                $"""
+                SELECT persistence_id, seq FROM {_table}
+                WHERE kind = @kind AND due <= @now
+                ORDER BY due LIMIT @limit
+                """,
                 ("kind", kind),
                 ("now", nowUnixMs),
                 ("limit", limit)

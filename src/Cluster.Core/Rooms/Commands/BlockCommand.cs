@@ -4,7 +4,10 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Blocks the other user of a direct conversation, or ends that. The conversation need not exist.</summary>
+/// <summary>
+/// Blocks the other user of a direct conversation or, with <c>IsOff</c>, unblocks them. The conversation need not
+/// exist.
+/// </summary>
 internal sealed record BlockCommand(string User, bool IsOff = false) : RoomCommand(User)
 {
     public override uint Mark => MarkOf(IsOff ? "unblock" : "block");
@@ -17,7 +20,10 @@ internal sealed record BlockCommand(string User, bool IsOff = false) : RoomComma
             : Rejection.Invalid("room", "To block a user, name the direct conversation with them.");
 }
 
-/// <summary>The other user can neither write to this one nor invite them, or can again.</summary>
+/// <summary>
+/// The user blocked the other user of a conversation or, with <c>IsOff</c>, unblocked them. A blocked user can neither
+/// write to the blocker nor invite them.
+/// </summary>
 internal sealed record BlockedEvent(string User, bool IsOff) : RoomEvent(User)
 {
     public override string Kind => "blocked";

@@ -2,12 +2,14 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>A command about an earlier message. The room's actor looks the message up before the rules decide.</summary>
+/// <summary>
+/// A command about an earlier message. The room's actor looks the message up before the rules decide.
+/// </summary>
 /// <param name="User">The user who acts.</param>
 /// <param name="Of">The message's sequence number.</param>
 internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
 {
-    /// <summary>The message as it reads now; null if there is none.</summary>
+    /// <summary>The message in its current state, as the actor has looked it up; null if there is none.</summary>
     public SaidEvent? Original { get; init; }
 
     public override Rejection? Validate(RoomKind kind) =>
@@ -16,18 +18,23 @@ internal abstract record ChangeCommand(string User, long Of) : RoomCommand(User)
             : null;
 }
 
-/// <summary>An earlier message reads differently from here on. Its row is rewritten in the same commit.</summary>
+/// <summary>
+/// An event that changes an earlier message. The message's row in the journal is rewritten in the same commit.
+/// </summary>
 /// <param name="User">The user who changed it.</param>
 /// <param name="Of">The message's sequence number.</param>
 internal abstract record ChangedEvent(string User, long Of) : RoomEvent(User)
 {
-    /// <summary>The message's former text is gone, and so is its fingerprint, from which a short text could be guessed.</summary>
+    /// <summary>
+    /// Whether the change removes the message's previous text. Its fingerprint is then removed too, because a short
+    /// text could be guessed from it.
+    /// </summary>
     public bool RemovesText => this is EditedEvent or DeletedEvent;
 
-    /// <summary>If the message is open, it is so no more.</summary>
+    /// <summary>Whether the change ends a message that is still being streamed.</summary>
     public bool EndsStream => this is EditedEvent { Stream: not StreamState.None } or DeletedEvent;
 
-    /// <summary>Returns the message after the change. Applying it twice changes nothing more.</summary>
+    /// <summary>Returns the message after the change. It is idempotent.</summary>
     /// <param name="message">The message before the change.</param>
     /// <param name="seq">The sequence number of this event.</param>
     public abstract SaidEvent Apply(SaidEvent message, long seq);

@@ -10,15 +10,15 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     /// <inheritdoc cref="JoinCommand.IsAttended" />
     public bool IsAttended { get; init; }
 
-    /// <summary>The room's display name; empty for its name.</summary>
+    /// <summary>The room's display title; empty to show its name.</summary>
     public string Title { get; init; } = "";
 
     public string Topic { get; init; } = "";
 
-    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    /// <summary>The application's data as compact JSON (see <see cref="CustomData"/>); empty for none.</summary>
     public string Data { get; init; } = "";
 
     /// <inheritdoc cref="JoinCommand.Device" />
@@ -36,30 +36,31 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
         Rejection.UnlessLine(Title, "title")
         ?? Rejection.UnlessLine(Topic, "topic")
         ?? CustomData.Validate(Type, Data)
-        ?? (
-            RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
-                ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
-                : null
-        );
+        ?? ValidateDataAllowed(kind);
+
+    private Rejection? ValidateDataAllowed(RoomKind kind) =>
+        RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
+            ? Rejection.Invalid("data", $"A {plain.Noun} has no type or data; its messages may.")
+            : null;
 }
 
-/// <summary>The room exists, with its first member.</summary>
+/// <summary>The room was created, with the user as its first member.</summary>
 internal sealed record CreatedEvent(string User) : RoomEvent(User)
 {
     /// <inheritdoc cref="JoinCommand.IsAttended" />
     public bool IsAttended { get; init; }
 
-    /// <summary>The user is its owner. Rooms of the former engine have none.</summary>
+    /// <summary>Whether the user is the room's owner. Rooms of the classic engine have no owner.</summary>
     public bool IsOwned { get; init; }
 
     public string Title { get; init; } = "";
 
     public string Topic { get; init; } = "";
 
-    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    /// <summary>The application's data as compact JSON (see <see cref="CustomData"/>); empty for none.</summary>
     public string Data { get; init; } = "";
 
     /// <inheritdoc cref="JoinCommand.Device" />

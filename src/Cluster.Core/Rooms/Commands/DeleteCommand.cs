@@ -4,7 +4,7 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Deletes the user's own message, or as a moderator anybody's.</summary>
+/// <summary>Deletes the user's own message or, for a moderator, any message.</summary>
 internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User, Of)
 {
     public override uint Mark => MarkOf("delete", number: Of);
@@ -12,7 +12,7 @@ internal sealed record DeleteCommand(string User, long Of) : ChangeCommand(User,
     public override Rejection? Validate(RoomKind kind) => null;
 }
 
-/// <summary>A message's text, data, reactions and files are gone.</summary>
+/// <summary>A message was deleted, which removes its text, data, reactions and files.</summary>
 internal sealed record DeletedEvent(string User, long Of) : ChangedEvent(User, Of)
 {
     public override string Kind => "deleted";

@@ -4,10 +4,10 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Replaces the text of the user's own message, or as the empty user that of a system message.</summary>
+/// <summary>Replaces the text of the user's own message. With an empty user, it edits a system message.</summary>
 internal sealed record EditCommand(string User, long Of, string Text) : ChangeCommand(User, Of)
 {
-    /// <summary>Replaces the message's data; empty keeps it.</summary>
+    /// <summary>The message's new data; empty to keep the current data.</summary>
     public string Data { get; init; } = "";
 
     public override uint Mark => MarkOf("edit", Text, Data, Of);
@@ -25,16 +25,21 @@ internal sealed record EditCommand(string User, long Of, string Text) : ChangeCo
         base.Validate(kind) ?? Rejection.UnlessText(Text, "text") ?? CustomData.Validate("", Data);
 }
 
-/// <summary>A message has another text.</summary>
-/// <param name="User">Its author.</param>
-/// <param name="Of">Its sequence number.</param>
-/// <param name="Text">Null if another change followed: the journal keeps a text in one row only, so that it can be deleted.</param>
+/// <summary>A message's text was replaced.</summary>
+/// <param name="User">The message's author.</param>
+/// <param name="Of">The message's sequence number.</param>
+/// <param name="Text">
+/// The new text; null if another change followed. The journal keeps a text only in the message's own row, so that it
+/// can be deleted.
+/// </param>
 internal sealed record EditedEvent(string User, long Of, string? Text) : ChangedEvent(User, Of)
 {
-    /// <summary>The message's data from here on; empty if it has none, or if <see cref="Text"/> is null.</summary>
+    /// <summary>The message's new data; empty if it has none, or if <see cref="Text"/> is null.</summary>
     public string Data { get; init; } = "";
 
-    /// <summary>How the message has ended, if it was open until now.</summary>
+    /// <summary>
+    /// How a streamed message ended, if this event ends it; otherwise <see cref="StreamState.None"/>.
+    /// </summary>
     public StreamState Stream { get; init; }
 
     public override string Kind => "edited";
@@ -43,13 +48,16 @@ internal sealed record EditedEvent(string User, long Of, string? Text) : Changed
 
     public EditedEvent WithoutContent() => this with { Text = null, Data = "" };
 
-    /// <summary>With the content that a stored message has from this event, whose sequence number is given.</summary>
+    /// <summary>
+    /// Returns this event with the text and data of the stored message, if this event was the message's last edit.
+    /// <paramref name="seq"/> is this event's sequence number.
+    /// </summary>
     public EditedEvent WithContentOf(RoomEvent? message, long seq) =>
-        message is SaidEvent { IsDeleted: false } said && said.EditedBy == seq
+        message is SaidEvent { IsDeleted: false } stored && stored.EditedBy == seq
             ? this with
             {
-                Text = said.Text,
-                Data = said.Data,
+                Text = stored.Text,
+                Data = stored.Data,
             }
             : this;
 

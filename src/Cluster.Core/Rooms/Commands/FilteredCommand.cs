@@ -2,7 +2,10 @@
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Goes to the room in place of a command that a filter or the policy has rejected, with that command's id.</summary>
+/// <summary>
+/// A placeholder for a command that a filter or the policy has rejected. It is sent with that command's id, so that the
+/// room counts the id as handled.
+/// </summary>
 internal sealed record FilteredCommand(string User) : RoomCommand(User)
 {
     public override uint Mark => MarkOf("filtered");

@@ -7,22 +7,30 @@ namespace ActorCluster.Rooms;
 /// <summary>Makes the user a member. A public room that does not exist is created.</summary>
 internal sealed record JoinCommand(string User) : RoomCommand(User)
 {
-    /// <summary>The user comes over a connection. A conference removes them once they have none; a chat room does not.</summary>
+    /// <summary>
+    /// Whether the user joins over a connection. A conference removes such a user once they have no connection; a chat
+    /// room does not.
+    /// </summary>
     public bool IsAttended { get; init; }
 
-    /// <summary>Tells a user's clients apart, because a conference admits one of them at a time; 0 for none.</summary>
+    /// <summary>
+    /// Identifies one of a user's clients, because a conference admits one of them at a time; 0 for none.
+    /// </summary>
     public ulong Device { get; init; }
 
-    /// <summary>The generation of the guest link by which the user has come; null for a user of the application.</summary>
+    /// <summary>The generation of the guest link that the user followed; null for a user of the application.</summary>
     public long? GuestLink { get; init; }
 
     public override uint Mark => MarkOf("join");
 
-    /// <summary>On a WebSocket a join opens the subscription, and its outcome is the same by every transport.</summary>
+    /// <summary>
+    /// Includes reading, because on a WebSocket a join also subscribes, and a join must have the same outcome on every
+    /// transport.
+    /// </summary>
     public override RoomEffects Effects => RoomEffects.Join | RoomEffects.Read;
 }
 
-/// <summary>The user is a member from here on.</summary>
+/// <summary>The user became a member.</summary>
 internal sealed record JoinedEvent(string User) : RoomEvent(User)
 {
     /// <inheritdoc cref="JoinCommand.IsAttended" />
@@ -31,7 +39,7 @@ internal sealed record JoinedEvent(string User) : RoomEvent(User)
     /// <inheritdoc cref="JoinCommand.Device" />
     public ulong Device { get; init; }
 
-    /// <summary>In a conference: the user is an administrator.</summary>
+    /// <summary>Whether the user is an administrator. Only conferences set it.</summary>
     public bool IsAdmin { get; init; }
 
     public override string Kind => "joined";

@@ -12,10 +12,10 @@ internal sealed record LeaveCommand(string User) : RoomCommand(User)
     public override RoomEffects Effects => RoomEffects.None;
 }
 
-/// <summary>The user is no member any more.</summary>
+/// <summary>The user left the room.</summary>
 internal sealed record LeftEvent(string User) : RoomEvent(User)
 {
-    /// <summary>In a conference: the user joins on another device with the next event.</summary>
+    /// <summary>Whether the next event is the same user's join on another device. Only conferences set it.</summary>
     public bool IsReplaced { get; init; }
 
     public override string Kind => "left";

@@ -8,10 +8,10 @@ namespace ActorCluster.Rooms;
 /// <param name="User">The user who acts.</param>
 /// <param name="Act">The change.</param>
 /// <param name="Whom">The user whom it concerns; empty if it concerns the room.</param>
-/// <param name="Text">With <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
+/// <param name="Text">The new title or topic, for <see cref="RoomAct.Title"/> and <see cref="RoomAct.Topic"/>.</param>
 internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "", string Text = "") : RoomCommand(User)
 {
-    /// <summary>An invitation that replaces the user's current one, which they are not shown.</summary>
+    /// <summary>Whether an invitation replaces the user's current one, which is hidden from them.</summary>
     public bool Renews { get; init; }
 
     public override uint Mark => MarkOf("manage", Text, Whom, (long)Act);
@@ -29,16 +29,14 @@ internal sealed record ManageCommand(string User, RoomAct Act, string Whom = "",
             return Rejection.OutOfRange("act", "There is no such act.");
         if (Act is RoomAct.Title or RoomAct.Topic)
             return Rejection.UnlessLine(Text, "text");
-        return ConcernsTheRoom(Act) || ChatNames.IsUser(Whom)
-            ? null
-            : Rejection.Invalid(
-                "whom",
-                $"do: {$"{Act}".ToLowerInvariant()} needs whom, a name of 1 to {ChatNames.CharactersMax} characters."
-            );
+        if (ConcernsTheRoom(Act) || ChatNames.IsUser(Whom))
+            return null;
+        var act = $"{Act}".ToLowerInvariant();
+        return Rejection.Invalid("whom", $"do: {act} needs whom, a name of 1 to {ChatNames.CharactersMax} characters.");
     }
 }
 
-/// <summary>The user changed the room, or a user's role or membership in it.</summary>
+/// <summary>The user changed the room, or the role or membership of the user <c>Whom</c>.</summary>
 internal sealed record ManagedEvent(string User, RoomAct Act, string Whom, string Text) : RoomEvent(User)
 {
     public override string Kind => "did";
@@ -88,7 +86,7 @@ internal sealed class ManageCodec : IRoomCodec
         return wire;
     }
 
-    /// <exception cref="InvalidDataException">A later release wrote it.</exception>
+    /// <exception cref="InvalidDataException">A newer release wrote the value.</exception>
     private static RoomAct ActOf(int act) =>
         Enum.IsDefined((RoomAct)act)
             ? (RoomAct)act

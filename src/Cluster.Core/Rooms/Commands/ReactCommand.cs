@@ -4,7 +4,7 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Adds an emoji to a message, or takes it back.</summary>
+/// <summary>Adds an emoji to a message or, with <c>IsOff</c>, removes it.</summary>
 internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsOff = false) : ChangeCommand(User, Of)
 {
     public override uint Mark => MarkOf(IsOff ? "unreact" : "react", Emoji, number: Of);
@@ -13,16 +13,15 @@ internal sealed record ReactCommand(string User, long Of, string Emoji, bool IsO
 
     public override RoomEffects Effects => RoomEffects.Speak;
 
-    public override Rejection? Validate(RoomKind kind) =>
-        base.Validate(kind)
-        ?? (
-            ChatNames.IsEmoji(Emoji)
-                ? null
-                : Rejection.Invalid("emoji", $"A reaction is one emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.")
-        );
+    public override Rejection? Validate(RoomKind kind) => base.Validate(kind) ?? ValidateEmoji();
+
+    private Rejection? ValidateEmoji() =>
+        ChatNames.IsEmoji(Emoji)
+            ? null
+            : Rejection.Invalid("emoji", $"A reaction is one emoji of 1 to {ChatNames.EmojiMax} UTF-16 code units.");
 }
 
-/// <summary>The user added an emoji to a message, or took it back.</summary>
+/// <summary>The user added an emoji to a message or, with <c>IsOff</c>, removed it.</summary>
 internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsOff) : ChangedEvent(User, Of)
 {
     public override string Kind => "reacted";
@@ -32,7 +31,9 @@ internal sealed record ReactedEvent(string User, long Of, string Emoji, bool IsO
     public override SaidEvent Apply(SaidEvent message, long seq)
     {
         var before = message.Reactions.FirstOrDefault(r => r.Emoji == Emoji);
-        if (message.IsDeleted || (before?.Users.Contains(User) ?? false) != IsOff)
+        var hasReacted = before?.Users.Contains(User) ?? false;
+        var isAlreadyApplied = IsOff ? !hasReacted : hasReacted;
+        if (message.IsDeleted || isAlreadyApplied)
             return message;
         if (before is null)
             return message with { Reactions = [.. message.Reactions, new Reaction(Emoji, [User])] };

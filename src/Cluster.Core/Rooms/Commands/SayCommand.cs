@@ -4,25 +4,27 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Appends a message. The user must be a member, or empty for a system message.</summary>
+/// <summary>Posts a message. The user must be a member, or empty for a system message.</summary>
 internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 {
-    /// <summary>The sequence number of the message that it answers; 0 for none.</summary>
+    /// <summary>The sequence number of the message that this one replies to; 0 for none.</summary>
     public long Reply { get; init; }
 
-    /// <summary>The ids of the files that it carries, none twice.</summary>
+    /// <summary>The ids of the attached files, without duplicates.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
-    /// <summary>Those of the files that the user may attach. The room's actor looks them up.</summary>
+    /// <summary>Those of <see cref="Files"/> that the user may attach. The room's actor looks them up.</summary>
     public IReadOnlyList<RoomFile> Found { get; init; } = [];
 
-    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    /// <summary>The application's data as compact JSON (see <see cref="CustomData"/>); empty for none.</summary>
     public string Data { get; init; } = "";
 
-    /// <summary>The message stays open, and the text is only its beginning.</summary>
+    /// <summary>
+    /// Whether the message is streamed: the text is only its beginning, and it stays open for further pieces.
+    /// </summary>
     public bool IsStreamed { get; init; }
 
     public bool IsSystem => User.Length == 0;
@@ -53,7 +55,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
         ?? (Files.Count == 0 ? null : ValidateFiles(kind))
         ?? (IsStreamed ? ValidateStream(kind) : null);
 
-    /// <summary>The message, once the room has accepted it.</summary>
+    /// <summary>Creates the event for a message that the room has accepted.</summary>
     public SaidEvent ToEvent() =>
         new(User, Text)
         {
@@ -73,10 +75,11 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     {
         if (RoomTraits.Of(kind) is { HasPlainMessages: true } plain)
             return Rejection.Invalid("files", $"There are no files in a {plain.Noun}.");
-        return
-            Files.Count > RoomFile.PerMessageMax
-            || !Files.All(RoomFile.IsId)
-            || Files.Distinct(StringComparer.Ordinal).Count() < Files.Count
+        var areValid =
+            Files.Count <= RoomFile.PerMessageMax
+            && Files.All(RoomFile.IsId)
+            && Files.Distinct(StringComparer.Ordinal).Count() == Files.Count;
+        return !areValid
             ? Rejection.Invalid(
                 "files",
                 $"say: files has the ids of {RoomFile.PerMessageMax} files at most, none twice."
@@ -85,33 +88,38 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     }
 }
 
-/// <summary>A message. The journal keeps it as it reads after all changes.</summary>
+/// <summary>
+/// A message. Its row in the journal is rewritten by each later change, so it holds the current state.
+/// </summary>
 internal sealed record SaidEvent(string User, string Text) : RoomEvent(User)
 {
     /// <inheritdoc cref="SayCommand.Reply" />
     public long Reply { get; init; }
 
-    /// <summary>The sequence number of the event that gave it its text; 0 if it was never edited.</summary>
+    /// <summary>The sequence number of the event that last set the text; 0 if the message was never edited.</summary>
     public long EditedBy { get; init; }
 
     public bool IsDeleted { get; init; }
 
-    /// <summary>While it is open, the text is only its beginning; the rest is in its <see cref="Draft"/>.</summary>
+    /// <summary>
+    /// The state of a streamed message. While it is open, the text is only its beginning; the rest is in its
+    /// <see cref="Draft"/>.
+    /// </summary>
     public StreamState Stream { get; init; }
 
     /// <summary>The sequence number of the event that ended its stream; 0 for none.</summary>
     public long EndedBy { get; init; }
 
-    /// <summary>By emoji, the earliest first.</summary>
+    /// <summary>The reactions, one for each emoji, the earliest first.</summary>
     public IReadOnlyList<Reaction> Reactions { get; init; } = [];
 
-    /// <summary>In the order in which the sender gave them.</summary>
+    /// <summary>The attached files, in the order in which the sender gave them.</summary>
     public IReadOnlyList<RoomFile> Files { get; init; } = [];
 
-    /// <summary>The application's name for what <see cref="Data"/> means; empty for none.</summary>
+    /// <summary>The application's name for the meaning of <see cref="Data"/>; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>As <see cref="CustomData"/> keeps it.</summary>
+    /// <summary>The application's data as compact JSON (see <see cref="CustomData"/>); empty for none.</summary>
     public string Data { get; init; } = "";
 
     public override string Kind => "message";
@@ -170,23 +178,23 @@ internal sealed class SayCodec : IRoomCodec
         codecs.Event<SaidEvent>(RoomWire.Message, Write, Read);
     }
 
-    private static Wire.RoomEvent Write(SaidEvent said)
+    private static Wire.RoomEvent Write(SaidEvent message)
     {
         var wire = new Wire.RoomEvent
         {
-            Of = said.Reply,
-            EditedBy = said.EditedBy,
-            Deleted = said.IsDeleted,
-            Type = said.Type,
-            Data = said.Data,
+            Of = message.Reply,
+            EditedBy = message.EditedBy,
+            Deleted = message.IsDeleted,
+            Type = message.Type,
+            Data = message.Data,
         };
-        wire.Stream = (int)said.Stream;
-        wire.EndedBy = said.EndedBy;
-        if (said.Text.Length > 0)
-            wire.Text = said.Text;
-        foreach (var (emoji, users) in said.Reactions)
+        wire.Stream = (int)message.Stream;
+        wire.EndedBy = message.EndedBy;
+        if (message.Text.Length > 0)
+            wire.Text = message.Text;
+        foreach (var (emoji, users) in message.Reactions)
             wire.Reactions.Add(new Wire.RoomEvent.Types.Reaction { Emoji = emoji, Users = { users } });
-        foreach (var (id, name, type, bytes) in said.Files)
+        foreach (var (id, name, type, bytes) in message.Files)
             wire.Files.Add(
                 new Wire.RoomEvent.Types.File
                 {

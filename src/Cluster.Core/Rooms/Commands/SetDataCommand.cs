@@ -16,7 +16,7 @@ internal sealed record SetDataCommand(string User, string Type, string Data) : R
     public override Rejection? Validate(RoomKind kind) => CustomData.Validate(Type, Data);
 }
 
-/// <summary>The room has this type and data from here on.</summary>
+/// <summary>The room's type and data were replaced.</summary>
 internal sealed record DataSetEvent(string User, string Type, string Data) : RoomEvent(User)
 {
     public override string Kind => "data";

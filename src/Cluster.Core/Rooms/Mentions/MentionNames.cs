@@ -2,15 +2,15 @@ using System.Text;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Users by the ids and display names with which they can be mentioned. Immutable.</summary>
+/// <summary>An index of users by the ids and display names with which they can be mentioned. Immutable.</summary>
 internal sealed class MentionNames
 {
     private readonly Dictionary<string, List<string>> _users = new(StringComparer.Ordinal);
 
-    /// <param name="people">Each with a display name or the empty text.</param>
-    public MentionNames(IEnumerable<(string User, string Name)> people)
+    /// <param name="members">The users, each with a display name or the empty text.</param>
+    public MentionNames(IEnumerable<(string User, string Name)> members)
     {
-        foreach (var (user, name) in people)
+        foreach (var (user, name) in members)
         {
             Add(user, user);
             Add(name, user);
@@ -20,7 +20,10 @@ internal sealed class MentionNames
     /// <summary>The length of the longest folded name.</summary>
     public int Longest { get; private set; }
 
-    /// <summary>The form in which names and texts are compared: composed, and without case and width. Accents stay.</summary>
+    /// <summary>
+    /// Returns the folded form, in which names and texts are compared: composed, and without differences of case and
+    /// width. Accents stay.
+    /// </summary>
     public static string Fold(string text)
     {
         var folded = new StringBuilder(text.Length);
@@ -29,11 +32,14 @@ internal sealed class MentionNames
         return NameForm.Of(folded.ToString()); // Some letters are composed only in lower case.
     }
 
-    /// <summary>The users who have a folded name; null for none.</summary>
+    /// <summary>Returns the users who have this folded name; null for none.</summary>
     public IReadOnlyList<string>? Find(ReadOnlySpan<char> name) =>
         _users.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out var users) ? users : null;
 
-    /// <summary>The letters that are listed here are those whose case depends on the language or the globalization mode.</summary>
+    /// <summary>
+    /// Folds one character. The letters that are listed are those whose case depends on the language or the
+    /// globalization mode.
+    /// </summary>
     private static Rune Fold(Rune rune) =>
         rune.Value switch
         {
@@ -41,7 +47,7 @@ internal sealed class MentionNames
             'İ' or 'ı' => new Rune('i'),
             'ſ' => new Rune('s'),
             '\u00B5' => new Rune('\u03BC'),
-            '’' => new Rune('\''), // Phones type it for an apostrophe.
+            '’' => new Rune('\''), // Phone keyboards type this for an apostrophe.
             _ => Rune.ToLowerInvariant(Rune.ToUpperInvariant(rune)),
         };
 

@@ -5,35 +5,41 @@ namespace ActorCluster.Rooms;
 /// <summary>Finds the users whom a text mentions by <c>@id</c> or <c>@display name</c>. Pure.</summary>
 internal static partial class MentionParser
 {
-    /// <summary>The most users that one message mentions.</summary>
+    /// <summary>The maximum number of users that one message mentions.</summary>
     public const int UsersMax = 50;
 
-    /// <summary>Only so many at signs of one message are looked at.</summary>
+    /// <summary>The maximum number of <c>@</c> signs that are examined in one message.</summary>
     public const int SignsMax = 100;
 
     public static bool HasSign(string text) => text.AsSpan().ContainsAny('@', '＠');
 
-    /// <summary>The longest name wins: "@Ann Lee" does not mean Ann. Users who share that name are all meant.</summary>
+    /// <summary>
+    /// Returns the mentioned users. The longest name wins: "@Ann Lee" does not mention Ann. All users who share that
+    /// name are mentioned.
+    /// </summary>
     public static List<string> UsersIn(string text, MentionNames names)
     {
         List<string> users = [];
-        var taken = 0;
+        var consumedUpTo = 0;
         foreach (var match in Matches(text, names))
         {
-            if (match.Start < taken)
+            if (match.Start < consumedUpTo)
                 continue;
             users.AddRange(match.Users.Order(StringComparer.Ordinal).Take(UsersMax));
-            taken = match.End;
+            consumedUpTo = match.End;
         }
 
         return [.. users.Distinct().Take(UsersMax)];
     }
 
-    /// <summary>Also those whose name loses against a longer one. Nobody else can be mentioned by any subset of the names.</summary>
+    /// <summary>
+    /// Returns all users whose name matches, even if a longer name wins. No other user can be mentioned with any subset
+    /// of the names.
+    /// </summary>
     public static IEnumerable<string> CandidatesIn(string text, MentionNames names) =>
         Matches(text, names).SelectMany(match => match.Users);
 
-    /// <summary>From left to right, and at each sign the longest first.</summary>
+    /// <summary>Returns all matches from left to right, and at each <c>@</c> the longest first.</summary>
     private static IEnumerable<(int Start, int End, IReadOnlyList<string> Users)> Matches(
         string text,
         MentionNames names
@@ -58,7 +64,10 @@ internal static partial class MentionParser
         }
     }
 
-    /// <summary>What has no mentions, and what no name reaches across. The pages' room/markdown.js takes the same for code.</summary>
+    /// <summary>
+    /// Matches the parts of a text that contain no mentions, and that no name spans. The browser SDK's room/markdown.js
+    /// treats the same parts as code.
+    /// </summary>
     [GeneratedRegex(
         """
             # A fenced block of code, which may lack its end
@@ -66,9 +75,10 @@ internal static partial class MentionParser
             # A span of code, within one paragraph
             | (?<![`\\])(?<ticks>(?>`+))(?:(?!\n[ \r]*\n).)*?(?<!`)\k<ticks>(?!`)
             # A URL with a scheme, or a host name with a path
-            | (?: (?<![a-zA-Z])(?>[a-zA-Z]+):// | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
+            | (?: (?<![a-zA-Z])(?>[a-zA-Z]+)://
+                | (?<![@＠a-zA-Z0-9._-])(?>(?:[a-zA-Z0-9-]+\.)+[a-zA-Z]{2,}(?::[0-9]+)?)/ )
               (?> [^\s<>"`()\u3001-\u3003\u3008-\u3011（），！？]+ | \([^\s()`]*\) )*
-            # The end of a line, and the zero-width space by which people avoid a mention
+            # The end of a line, and the zero-width space by which users avoid a mention
             | [\r\n\u2028\u2029] | (?<=[@＠])\u200B
             """,
         RegexOptions.IgnorePatternWhitespace

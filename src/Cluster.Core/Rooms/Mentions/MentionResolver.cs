@@ -4,44 +4,50 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Resolves messages against the members of their rooms. Thread-safe.</summary>
+/// <summary>Finds the mentions in messages by matching them against the members of their rooms. Thread-safe.</summary>
 /// <remarks>
-/// The names of a large room are kept for a few seconds. They only choose the candidates, who are then read again together with those
-/// who have joined since. So only a member's new display name can be missed, and only for that time.
+/// The names of a large room are cached for a few seconds. The cache only selects candidates, who are then read again
+/// together with the users who have joined since. So only a member's new display name can be missed, and only for that
+/// time.
 /// </remarks>
 internal sealed class MentionResolver(StoreAddress store, StoreReader reader, TimeProvider time)
 {
-    /// <summary>The most members of a room that are read for each batch.</summary>
+    /// <summary>
+    /// The members of a room up to this size are read for each batch. The names of larger rooms are cached.
+    /// </summary>
     public const int SmallRoomMax = 200;
 
     public static readonly TimeSpan NamesKeptFor = TimeSpan.FromSeconds(10);
 
-    private const int KeptMembersMax = 200_000;
+    private const int CachedMembersMax = 200_000;
     private const int RoomsPerRead = 50;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _members = store.Table(RoomSchema.Members);
-    private readonly string _name =
-        $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} WHERE user_name = m.user_name), '')";
-    private readonly Dictionary<string, LargeRoom> _large = new(StringComparer.Ordinal);
+    private readonly string _displayNameSql =
+        $"coalesce((SELECT display_name FROM {store.Table(RoomSchema.DisplayNames)} "
+        + "WHERE user_name = m.user_name), '')";
+    private readonly Dictionary<string, LargeRoom> _largeRooms = new(StringComparer.Ordinal);
 
-    /// <summary>The mentions of members who had joined when the text was written. Authors do not mention themselves.</summary>
+    /// <summary>
+    /// Returns the mentions of members who had joined when the text was written. Authors do not mention themselves.
+    /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<Mention>> ResolveAsync(IEnumerable<JournalMessage> messages)
     {
         List<Mention> found = [];
         foreach (var rooms in messages.GroupBy(message => message.Id).Chunk(RoomsPerRead))
         {
-            var kept = Array.ConvertAll(rooms, room => Kept(room.Key));
-            var others = rooms.Where((_, index) => kept[index] is null).Select(room => room.Key);
+            var cached = Array.ConvertAll(rooms, room => FindCached(room.Key));
+            var others = rooms.Where((_, index) => cached[index] is null).Select(room => room.Key);
             var members = await MembersAsync([.. others]).ConfigureAwait(false);
-            foreach (var (room, large) in rooms.Zip(kept))
+            foreach (var (room, large) in rooms.Zip(cached))
             {
                 var candidates = large is null
                     ? [.. members[room.Key]]
                     : await CandidatesAsync(room, large).ConfigureAwait(false);
                 if (large is null && candidates.Count > SmallRoomMax)
-                    Keep(room.Key, candidates);
+                    AddToCache(room.Key, candidates);
                 found.AddRange(Resolve(room, candidates));
             }
         }
@@ -77,8 +83,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     {
         var statement = new StoreStatement(
             $"""
-            SELECT m.room, m.user_name, {_name}, m.since, w.head
-            FROM (SELECT id, coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = id), 0) AS head
+            SELECT m.room, m.user_name, {_displayNameSql}, m.since, w.head
+            FROM (
+                SELECT id, coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = id), 0) AS head
                 FROM {store.Sql.Rows("rooms", "id")} r LIMIT {RoomsPerRead}) w
             {store.Sql.LookUp(_members, "m", "m.room = w.id")}
             WHERE m.since > 0
@@ -92,7 +99,10 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
     private async Task<List<Member>> CandidatesAsync(IGrouping<string, JournalMessage> room, LargeRoom large)
     {
         var joins = new StoreStatement(
-            $"SELECT message FROM {_journal} WHERE persistence_id = @room AND sequence_number > @head AND manifest = '{RoomWire.Joined}'",
+            $"""
+            SELECT message FROM {_journal}
+            WHERE persistence_id = @room AND sequence_number > @head AND manifest = '{RoomWire.Joined}'
+            """,
             ("room", room.Key),
             ("head", large.Head)
         );
@@ -106,12 +116,9 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
             return [];
         var statement = new StoreStatement(
             $"""
-            SELECT m.room, m.user_name, {_name}, m.since, @head
-            FROM {store.Sql.Rows("users", "id")} w {store.Sql.LookUp(
-                _members,
-                "m",
-                "m.user_name = w.id AND m.room = @room"
-            )}
+            SELECT m.room, m.user_name, {_displayNameSql}, m.since, @head
+            FROM {store.Sql.Rows("users", "id")} w
+            {store.Sql.LookUp(_members, "m", "m.user_name = w.id AND m.room = @room")}
             WHERE m.since > 0
             """,
             ("room", room.Key),
@@ -121,32 +128,32 @@ internal sealed class MentionResolver(StoreAddress store, StoreReader reader, Ti
         return await reader.ReadAsync(statement, MemberOf).ConfigureAwait(false);
     }
 
-    private LargeRoom? Kept(string id)
+    private LargeRoom? FindCached(string id)
     {
-        lock (_large)
-            return _large.GetValueOrDefault(id) is { } room && IsFresh(room) ? room : null;
+        lock (_largeRooms)
+            return _largeRooms.GetValueOrDefault(id) is { } room && IsFresh(room) ? room : null;
     }
 
-    private void Keep(string id, List<Member> members)
+    private void AddToCache(string id, List<Member> members)
     {
         var room = new LargeRoom(NamesOf(members), members.Count, members[0].Head, time.GetTimestamp());
-        lock (_large)
+        lock (_largeRooms)
         {
             DropOutdatedNames();
-            if (_large.Values.Sum(kept => kept.Members) < KeptMembersMax)
-                _large[id] = room;
+            if (_largeRooms.Values.Sum(cached => cached.Members) < CachedMembersMax)
+                _largeRooms[id] = room;
         }
     }
 
-    /// <summary>Frees the names that are no longer used, which may be those of a user who was erased since.</summary>
+    /// <summary>Evicts expired names from the cache. They may include those of a user who was erased since.</summary>
     public void DropOutdatedNames()
     {
-        lock (_large)
+        lock (_largeRooms)
         {
-            foreach (var (id, room) in _large)
+            foreach (var (id, room) in _largeRooms)
             {
                 if (!IsFresh(room))
-                    _large.Remove(id);
+                    _largeRooms.Remove(id);
             }
         }
     }

@@ -6,24 +6,33 @@ using Google.Protobuf;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>What some rows of the journal mean for mentions.</summary>
-/// <param name="Messages">The messages that were written or edited there and may mention somebody, each once.</param>
-/// <param name="Changed">The positions of the messages that were edited or deleted there.</param>
+/// <summary>The changes to mentions that a range of journal rows contains.</summary>
+/// <param name="Messages">
+/// The messages that were written or edited in the range and may contain a mention, each once.
+/// </param>
+/// <param name="Changed">The journal positions of the messages that were edited or deleted in the range.</param>
 internal sealed record MentionChanges(List<JournalMessage> Messages, List<long> Changed);
 
-/// <summary>A room's events after one sequence number, up to another.</summary>
+/// <summary>
+/// A range of a room's events: after one sequence number, up to another. <c>Id</c> is the persistence id.
+/// </summary>
 internal readonly record struct EventSpan(string Id, long After, long Last = long.MaxValue)
 {
     public long Length => Last - After;
 }
 
-/// <summary>Reads the journal for mentions. Thread-safe. Calls throw <see cref="DbException"/> if the database fails.</summary>
+/// <summary>
+/// Reads the messages that may contain mentions from the journal. Thread-safe. Calls throw <see cref="DbException"/> if
+/// the database fails.
+/// </summary>
 internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func<long> oldest)
 {
-    /// <summary>What <see cref="MessageOf"/> reads of the journal's row <c>j</c>.</summary>
+    /// <summary>The columns of the journal row <c>j</c> that <see cref="MessageOf"/> reads.</summary>
     public const string Columns = "j.ordering, j.persistence_id, j.sequence_number, j.manifest, j.message";
 
-    /// <summary>The condition that the row <c>j</c> has not expired, which takes <see cref="Oldest"/>.</summary>
+    /// <summary>
+    /// The SQL condition that the row <c>j</c> has not expired. It needs the parameter <see cref="Oldest"/>.
+    /// </summary>
     public const string IsKept = "NOT j.deleted AND j.created >= @oldest";
 
     private const string IsInSpan =
@@ -33,11 +42,14 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
 
     public (string, object) Oldest => ("oldest", oldest());
 
-    /// <summary>Null for another event, and for a damaged row, which must not hide the other mentions.</summary>
+    /// <summary>
+    /// Reads a message from a row. Returns null for another event, and for a damaged row, which must not hide the other
+    /// mentions.
+    /// </summary>
     public static JournalMessage? MessageOf(DbDataReader row) =>
         ItemOf(row) is { Event: SaidEvent } item ? new JournalMessage(row.GetInt64(0), row.GetString(1), item) : null;
 
-    /// <summary>Of a range of positions.</summary>
+    /// <summary>Returns the changes in a range of journal positions.</summary>
     public Task<MentionChanges> ChangesAsync(long after, long last) =>
         ChangesAsync(
             $"{_journal} j WHERE j.ordering > @after AND j.ordering <= @last",
@@ -45,13 +57,14 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
             MentionParser.HasSign
         );
 
-    /// <summary>Of what some rooms have after a position.</summary>
-    /// <param name="position">Rows up to it are passed over.</param>
+    /// <summary>Returns the changes in some rooms after a journal position.</summary>
+    /// <param name="position">Rows up to this position are skipped.</param>
     /// <param name="spans">The events to read.</param>
-    /// <param name="matters">Chooses the messages by their text.</param>
-    public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> matters)
+    /// <param name="isRelevant">Selects the messages by their text.</param>
+    public Task<MentionChanges> ChangesAsync(long position, IEnumerable<EventSpan> spans, Func<string, bool> isRelevant)
     {
-        // Backwards from the span's end, which is near. The sum keeps the database from using the index of positions.
+        // Search backwards from the span's end, which is near. "+ 0" keeps the database from using the index of
+        // positions.
         var start = $"""
             coalesce((
                 SELECT sequence_number FROM {_journal}
@@ -63,10 +76,13 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
             "j",
             $"j.persistence_id = w.id AND j.sequence_number > {start} AND j.sequence_number <= w.last_seq"
         );
-        return ChangesAsync($"{Spans} {rows} WHERE TRUE", [("position", position), SpansOf(spans)], matters);
+        return ChangesAsync($"{Spans} {rows} WHERE TRUE", [("position", position), SpansOf(spans)], isRelevant);
     }
 
-    /// <summary>Those spans that have an event after a position, in the same order. Each ends with its newest event.</summary>
+    /// <summary>
+    /// Returns the spans that have an event after a journal position, in the same order. Each is cut to end at its
+    /// newest event.
+    /// </summary>
     public async Task<List<EventSpan>> ReachingPastAsync(long position, List<EventSpan> spans)
     {
         if (spans.Count == 0)
@@ -84,14 +100,17 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         return [.. spans.Where(span => ends.ContainsKey(span.Id)).Select(span => span with { Last = ends[span.Id] })];
     }
 
-    /// <summary>The table <c>w(id, after_seq)</c>, which takes <see cref="WantedOf"/>.</summary>
+    /// <summary>The SQL table <c>w(id, after_seq)</c>. It needs the parameter from <see cref="WantedOf"/>.</summary>
     public string Wanted =>
         $"(SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq FROM {store.Sql.JsonElements("wanted")}) w";
 
     public static (string, object) WantedOf(IEnumerable<(string Id, long Seq)> rooms) =>
         ("wanted", MentionTables.Json(rooms.Select(room => new JsonArray(room.Id, room.Seq))));
 
-    /// <summary>Some events by room and sequence number, as far as they are messages and are kept.</summary>
+    /// <summary>
+    /// Returns the messages with these persistence ids and sequence numbers. Other events and expired messages are
+    /// omitted.
+    /// </summary>
     public async Task<List<JournalMessage>> FindAsync(IReadOnlyCollection<(string Id, long Seq)> messages)
     {
         if (messages.Count == 0)
@@ -105,7 +124,9 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         return [.. (await reader.ReadAsync(statement, MessageOf).ConfigureAwait(false)).OfType<JournalMessage>()];
     }
 
-    /// <summary>The table <c>w(id, after_seq, last_seq)</c>, which takes <see cref="SpansOf"/>.</summary>
+    /// <summary>
+    /// The SQL table <c>w(id, after_seq, last_seq)</c>. It needs the parameter from <see cref="SpansOf"/>.
+    /// </summary>
     private string Spans =>
         $"""
             (SELECT value->>0 AS id, CAST(value->>1 AS BIGINT) AS after_seq, CAST(value->>2 AS BIGINT) AS last_seq
@@ -118,10 +139,11 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
     private async Task<MentionChanges> ChangesAsync(
         string fromWhere,
         (string, object)[] values,
-        Func<string, bool> matters
+        Func<string, bool> isRelevant
     )
     {
-        // The test of the bytes only spares reading most messages; other fields than the text may have them too.
+        // Searching the bytes for an at sign only avoids reading most messages. Fields other than the text may match
+        // too.
         var statement = new StoreStatement(
             $"""
             SELECT {Columns} FROM {fromWhere} AND {IsKept} AND (
@@ -145,7 +167,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
                     var item = RoomTraits.OfId(id).HasPlainMessages ? null : ItemOf(rows);
                     if (item?.Event is ChangedEvent change)
                         edited.Add((id, change.Of));
-                    else if (item?.Event is SaidEvent said && matters(said.Text))
+                    else if (item?.Event is SaidEvent posted && isRelevant(posted.Text))
                         messages[rows.GetInt64(0)] = new(rows.GetInt64(0), id, item);
                 }
 
@@ -156,7 +178,7 @@ internal sealed class MentionSource(StoreAddress store, StoreReader reader, Func
         var changed = await FindAsync(edited).ConfigureAwait(false);
         foreach (var message in changed)
         {
-            if (matters(message.Said.Text))
+            if (isRelevant(message.Said.Text))
                 messages[message.Position] = message;
             else
                 messages.Remove(message.Position);

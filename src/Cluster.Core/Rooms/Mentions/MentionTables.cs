@@ -4,17 +4,23 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>The tables of mentions, and the statements that change them. They hold no text.</summary>
+/// <summary>The tables of mentions, and the statements that change them. The tables hold no message text.</summary>
 internal sealed class MentionTables(StoreAddress store)
 {
     private const string Name = "ac_mention";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
+    private readonly string _members = store.Table(RoomSchema.Members);
 
-    /// <summary>A row for each message and mentioned user. Its columns are those of <see cref="JournalMessage"/>.</summary>
+    /// <summary>
+    /// The table with a row for each message and mentioned user. Its columns are those of <see cref="JournalMessage"/>.
+    /// </summary>
     public string Mentions { get; } = store.Table(Name);
 
-    /// <summary>One row: the journal is resolved up to <c>position</c>. A new <c>token</c> fences writers.</summary>
+    /// <summary>
+    /// The table with a single row: the journal is processed up to <c>position</c>. Changing <c>token</c> fences off
+    /// other writers.
+    /// </summary>
     public string State { get; } = store.Table("ac_mention_state");
 
     public IReadOnlyList<string> Statements =>
@@ -26,23 +32,24 @@ internal sealed class MentionTables(StoreAddress store)
                 """,
             $"CREATE INDEX IF NOT EXISTS {Name}_user ON {Mentions}(user_name, position)",
             $"CREATE INDEX IF NOT EXISTS {Name}_room ON {Mentions}(user_name, room, seq)",
-            $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {State}(
+                    one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)
+                """,
             $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
         ];
 
-    /// <summary>The condition that the mention <c>m</c> belongs to the user's present membership.</summary>
+    /// <summary>The SQL condition that the mention <c>m</c> was written during the user's current membership.</summary>
     public string IsOfMembership =>
-        $"""
-            (SELECT since FROM {store.Table(
-                RoomSchema.Members
-            )} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at
-            """;
+        $"(SELECT since FROM {_members} WHERE user_name = m.user_name AND room = m.room) BETWEEN 1 AND m.written_at";
 
-    /// <summary>Rows as one parameter for <see cref="SqlDialect.JsonElements"/>.</summary>
+    /// <summary>Serializes rows as one parameter for <see cref="SqlDialect.JsonElements"/>.</summary>
     public static string Json(IEnumerable<JsonArray> rows) => new JsonArray([.. rows]).ToJsonString();
 
-    /// <summary>The statements of one commit that stores a batch and moves the position.</summary>
-    /// <remarks>They change nothing if another writer came between, or if the database has lost the batch's last row.</remarks>
+    /// <summary>Returns the statements of one commit that stores a batch and advances the position.</summary>
+    /// <remarks>
+    /// They change nothing if another writer has committed meanwhile, or if the database has lost the batch's last row.
+    /// </remarks>
     /// <param name="token">The token that was read before the batch.</param>
     /// <param name="last">The last row of the batch.</param>
     /// <param name="changed">The positions of messages whose stored mentions are outdated.</param>
@@ -76,7 +83,8 @@ internal sealed class MentionTables(StoreAddress store)
         yield return new(
             $"""
             INSERT INTO {Mentions}
-            SELECT CAST(value->>0 AS BIGINT), value->>1, value->>2, CAST(value->>3 AS BIGINT), CAST(value->>4 AS BIGINT), value->>5
+            SELECT CAST(value->>0 AS BIGINT), value->>1, value->>2,
+                CAST(value->>3 AS BIGINT), CAST(value->>4 AS BIGINT), value->>5
             FROM {store.Sql.JsonElements("rows")}
             WHERE {hasWon}
             ON CONFLICT DO NOTHING
@@ -86,14 +94,18 @@ internal sealed class MentionTables(StoreAddress store)
         );
     }
 
-    /// <summary>The condition that the row <c>m</c> is of no more use: its message has expired, or its user has left.</summary>
+    /// <summary>
+    /// The SQL condition that the row <c>m</c> is obsolete: its message has expired, or its user has left.
+    /// </summary>
     public string IsObsolete =>
         $"""
             NOT (coalesce({IsOfMembership}, FALSE)
                 AND coalesce((SELECT NOT deleted FROM {_journal} WHERE ordering = m.position), FALSE))
             """;
 
-    /// <summary>Deletes the mentions of a user and by that user, and fences off a batch that still has some.</summary>
+    /// <summary>
+    /// Deletes the mentions of a user and by that user, and fences off a batch in progress that may still contain some.
+    /// </summary>
     public StoreStatement[] Forget(string user) =>
         [
             new($"UPDATE {State} SET token = @next", ("next", Random.Shared.NextInt64())),

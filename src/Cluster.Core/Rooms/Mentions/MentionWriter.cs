@@ -4,10 +4,15 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Follows the journal and stores its mentions. One call at a time; two writers on one database only waste work.</summary>
-/// <remarks>It reads after the commit, so it also covers what older releases write, and no message waits for it.</remarks>
-/// <param name="journal">What it reads.</param>
-/// <param name="write">Commits its statements, together with the events of rooms.</param>
+/// <summary>
+/// Tails the journal and stores the mentions in it. Calls must not overlap. Two writers on one database are safe, and
+/// only waste work.
+/// </summary>
+/// <remarks>
+/// It reads after the commit, so it also covers messages that older releases write, and no message waits for it.
+/// </remarks>
+/// <param name="journal">The journal to read.</param>
+/// <param name="write">Commits statements, together with the events of rooms.</param>
 internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> write)
 {
     public const int PositionsPerStep = 5_000;
@@ -15,32 +20,35 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
     /// <summary>Bounds how long rooms wait for a commit that they share with a step.</summary>
     private const int MentionsPerCommit = 2_000;
 
-    private const int RowsPerTidying = 2_000;
+    private const int RowsPerCleanUp = 2_000;
 
     private readonly StoreAddress _store = journal.Store;
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
     private readonly MentionTables _tables = new(journal.Store);
     private int _positions = PositionsPerStep;
-    private long _tidied;
+    private long _cleanedUpTo;
 
-    /// <summary>Resolves the next rows of the journal. True if more may be waiting.</summary>
+    /// <summary>Processes the next rows of the journal. Returns true if more may be waiting.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
-        // Only the ends of the range are looked up. Temporary rows are no ends, because SQLite reuses their positions.
+        // Only the ends of the range are looked up. A temporary row cannot be an end, because SQLite reuses its
+        // position.
         var table = _store.Table(JournalSchema.Journal);
-        var isLasting = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
+        var isPermanent = $"{_store.Sql.Position}(persistence_id, '{RoomJournal.ProbePrefix}') <> 1";
         var last = $"""
             SELECT ordering FROM {table}
-            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positions} AND {isLasting}
+            WHERE ordering >= s.first_row AND ordering < s.first_row + {_positions} AND {isPermanent}
             ORDER BY ordering DESC LIMIT 1
             """;
         var statement = new StoreStatement(
             $"""
             SELECT s.position, s.token, j.ordering, j.created, s.first_row, (SELECT max(ordering) FROM {table})
             FROM (
-                SELECT position, token,
-                    (SELECT ordering FROM {table} WHERE ordering > t.position AND {isLasting} ORDER BY ordering LIMIT 1) AS first_row
+                SELECT position, token, (
+                    SELECT ordering FROM {table}
+                    WHERE ordering > t.position AND {isPermanent}
+                    ORDER BY ordering LIMIT 1) AS first_row
                 FROM {_tables.State} t LIMIT 1) s
             {_store.Sql.LookUp(table, "j", $"j.ordering = ({last})")}
             """
@@ -65,7 +73,7 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         var found = await journal.Mentions.Resolver.ResolveAsync(messages).ConfigureAwait(false);
         var isFull = range.Newest >= range.First + _positions;
 
-        // The size of the steps follows the density of mentions.
+        // Adapt the size of the next step to the density of mentions. A step with too many is redone in a smaller size.
         var covered = range.Last.Position - range.First + 1;
         _positions = (int)Math.Clamp(covered * MentionsPerCommit / 2 / Math.Max(1, found.Count), 1, PositionsPerStep);
         if (found.Count > MentionsPerCommit)
@@ -76,7 +84,9 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
         return isFull;
     }
 
-    /// <summary>Deletes the rows of expired messages and of ended memberships, in the next slice of the table.</summary>
+    /// <summary>
+    /// Deletes the rows of expired messages and of ended memberships, in the next slice of the table.
+    /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task TidyAsync(CancellationToken stop)
     {
@@ -85,19 +95,21 @@ internal sealed class MentionWriter(RoomJournal journal, Func<StoreWork, Task> w
                 new(
                     $"""
                     SELECT position, {_tables.IsObsolete} FROM {_tables.Mentions} m
-                    WHERE position > @after ORDER BY position LIMIT {RowsPerTidying}
+                    WHERE position > @after ORDER BY position LIMIT {RowsPerCleanUp}
                     """,
-                    ("after", _tidied)
+                    ("after", _cleanedUpTo)
                 ),
                 row => (Position: row.GetInt64(0), IsObsolete: row.GetBoolean(1))
             )
             .ConfigureAwait(false);
-        _tidied = slice.Count == RowsPerTidying ? slice[^1].Position - 1 : 0;
+        _cleanedUpTo = slice.Count == RowsPerCleanUp ? slice[^1].Position - 1 : 0;
         var obsolete = slice.Where(row => row.IsObsolete).Select(row => row.Position).ToHashSet();
         if (obsolete.Count == 0)
             return;
-        var delete =
-            $"DELETE FROM {_tables.Mentions} AS m WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}";
+        var delete = $"""
+            DELETE FROM {_tables.Mentions} AS m
+            WHERE position IN ({string.Join(',', obsolete)}) AND {_tables.IsObsolete}
+            """;
         await WriteAsync([new(delete)], obsolete.Count, stop).ConfigureAwait(false);
     }
 

@@ -4,21 +4,25 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>What the table does not say yet about one user's mentions.</summary>
+/// <summary>The changes to one user's mentions that are in the journal, but not yet in the table of mentions.</summary>
 /// <param name="Position">The table is complete up to this position of the journal.</param>
 /// <param name="Found">The messages that mention the user by a later event.</param>
 /// <param name="Changed">The positions of the messages whose stored mentions a later event has outdated.</param>
-/// <param name="IsPartial">The time ran out, and only the newest of the later events were read.</param>
+/// <param name="IsPartial">Whether the time ran out, so that only the newest of the later events were read.</param>
 internal sealed record MentionTail(long Position, List<JournalMessage> Found, List<long> Changed, bool IsPartial)
 {
-    /// <summary>The condition that the stored mention <c>m</c> is neither outdated nor among <see cref="Found"/>.</summary>
-    /// <remarks>It takes <see cref="Position"/> as <c>@complete</c>.</remarks>
+    /// <summary>
+    /// The SQL condition that the stored mention <c>m</c> is neither outdated nor among <see cref="Found"/>.
+    /// </summary>
+    /// <remarks>It needs <see cref="Position"/> as the parameter <c>@complete</c>.</remarks>
     public string IsCurrent =>
         "m.position + 0 <= @complete"
         + (Changed.Count == 0 ? "" : $" AND m.position NOT IN ({string.Join(',', Changed)})");
 }
 
-/// <summary>Resolves for one read what the <see cref="MentionWriter"/> has not reached yet. Thread-safe.</summary>
+/// <summary>
+/// Finds, for one query, the mentions that the <see cref="MentionWriter"/> has not stored yet. Thread-safe.
+/// </summary>
 /// <remarks>
 /// A long backlog, as after an upgrade, is read in slices, the newest events first. The first slice is the window of
 /// <see cref="UnreadCounts"/>, in which 0.2.1 counts mentions. The others take turns with those of other reads, so that
@@ -37,35 +41,33 @@ internal sealed class UnresolvedMentions(
     private readonly string _state = new MentionTables(store).State;
     private readonly SemaphoreSlim _turn = new(1);
 
-    /// <summary>The most events of one slice.</summary>
+    /// <summary>The maximum number of events in one slice.</summary>
     public int EventsMax { get; set; } = 50_000;
 
     /// <summary>After this time, a read begins no further slice.</summary>
     public TimeSpan TimeLimit { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <param name="user">Who is mentioned.</param>
-    /// <param name="rooms">The events that matter, a span for each room, the most active room first.</param>
+    /// <summary>Returns the mentions of a user in the part of the journal that the writer has not processed.</summary>
+    /// <param name="user">The mentioned user.</param>
+    /// <param name="rooms">The events to search: a span for each room, the most active room first.</param>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<MentionTail> OfAsync(string user, List<EventSpan> rooms)
     {
         var began = time.GetTimestamp();
-        var (position, backlog) = (
-            await reader
-                .ReadAsync(
-                    new(
-                        $"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}"
-                    )
-                    {
-                        IsLookup = true,
-                    },
-                    row => (row.GetInt64(0), row.GetInt64(1))
-                )
-                .ConfigureAwait(false)
-        )[0];
+        var progress = new StoreStatement(
+            $"SELECT position, coalesce((SELECT max(ordering) FROM {_journal}), 0) - position FROM {_state}"
+        )
+        {
+            IsLookup = true,
+        };
+        var rows = await reader.ReadAsync(progress, row => (row.GetInt64(0), row.GetInt64(1))).ConfigureAwait(false);
+        var (position, backlog) = rows[0];
         if (backlog <= 0)
             return new MentionTail(position, [], [], IsPartial: false);
 
-        var self = new MentionNames([(await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, ""))]);
+        var ownNames = new MentionNames([
+            (await names.OfAsync([user]).ConfigureAwait(false)).FirstOrDefault((user, "")),
+        ]);
         var afterOf = rooms.ToDictionary(room => room.Id, room => room.After);
         Dictionary<long, JournalMessage> found = [];
         HashSet<long> changed = [];
@@ -94,7 +96,7 @@ internal sealed class UnresolvedMentions(
 
         return new MentionTail(position, [.. found.Values], [.. changed], IsPartial: rest.Count > 0);
 
-        // Takes so many of the newest events from each of the first spans.
+        // Reads the given number of newest events from each of the first spans.
         async Task ReadSliceAsync(List<long> lengths)
         {
             var slice = rest.Zip(lengths, (span, length) => span with { After = span.Last - length }).ToList();
@@ -110,7 +112,7 @@ internal sealed class UnresolvedMentions(
         async Task ReadAsync(List<EventSpan> spans)
         {
             var changes = await source
-                .ChangesAsync(position, spans, text => MentionParser.CandidatesIn(text, self).Any())
+                .ChangesAsync(position, spans, text => MentionParser.CandidatesIn(text, ownNames).Any())
                 .ConfigureAwait(false);
             changed.UnionWith(changes.Changed.Where(message => message <= position));
             var messages = changes.Messages.Where(message => message.Item.Seq > afterOf[message.Id]);

@@ -5,13 +5,15 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Messages that mention a user, the newest first.</summary>
+/// <summary>A page of the messages that mention a user, the newest first.</summary>
 /// <param name="Messages">The messages.</param>
-/// <param name="Before">The position below which the next page lies; 0 if this is the last.</param>
-/// <param name="IsPartial">As <see cref="MentionTail.IsPartial"/>.</param>
+/// <param name="Before">The journal position before which the next page begins; 0 if this is the last page.</param>
+/// <param name="IsPartial">See <see cref="MentionTail.IsPartial"/>.</param>
 internal sealed record MentionPage(IReadOnlyList<JournalMessage> Messages, long Before, bool IsPartial);
 
-/// <summary>Counts and lists mentions: the stored ones, and those that are not stored yet. It only reads. Thread-safe.</summary>
+/// <summary>
+/// Counts and lists mentions: the stored ones, and those that are not stored yet. It only reads. Thread-safe.
+/// </summary>
 /// <remarks>Calls throw <see cref="DbException"/> if the database fails.</remarks>
 internal sealed class UserMentions
 {
@@ -42,11 +44,11 @@ internal sealed class UserMentions
     /// <summary>Joins the message <c>j</c> of the stored mention <c>m</c>.</summary>
     private string WithMessage => _store.Sql.LookUp(_journal, "j", "j.ordering = m.position");
 
-    /// <summary>The condition that the stored mention <c>m</c> is shown to its user.</summary>
+    /// <summary>The SQL condition that the stored mention <c>m</c> is shown to its user.</summary>
     private string IsShown =>
         $"{MentionSource.IsKept} AND {Tables.IsOfMembership} AND {IsNotBlocked("m.user_name", "m.author")}";
 
-    /// <summary>The same rooms, each with the number of its unread messages that mention the user.</summary>
+    /// <summary>Returns the same rooms, each with the number of its unread messages that mention the user.</summary>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
     {
         var unread = rooms
@@ -68,7 +70,11 @@ internal sealed class UserMentions
         var stored = await _reader
             .ReadAsync(
                 new(
-                    $"SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage} WHERE {tail.IsCurrent} AND {IsShown} GROUP BY w.id",
+                    $"""
+                    SELECT w.id, count(*) FROM {_source.Wanted} {mentions} {WithMessage}
+                    WHERE {tail.IsCurrent} AND {IsShown}
+                    GROUP BY w.id
+                    """,
                     ("user", user),
                     MentionSource.WantedOf(unread.Select(room => (room.Id, room.After))),
                     _source.Oldest,
@@ -84,14 +90,14 @@ internal sealed class UserMentions
             .Concat(tail.Found.CountBy(message => message.Id))
             .ToLookup(count => RoomJournal.RoomOf(count.Key), count => count.Value);
 
-        // A message may have come since the list was read.
+        // The count is capped, because a message may have arrived since the list was read.
         return rooms.ConvertAll(room => room with { Mentions = (int)Math.Min(room.Unread, counts[room.Room].Sum()) });
     }
 
-    /// <summary>A page of the read and unread messages that mention a user.</summary>
-    /// <param name="user">Who is mentioned.</param>
-    /// <param name="readable">By the id of each room's journal, the first sequence number that may be read.</param>
-    /// <param name="before">The position below which the page lies.</param>
+    /// <summary>Returns a page of the read and unread messages that mention a user.</summary>
+    /// <param name="user">The mentioned user.</param>
+    /// <param name="readable">For each room's persistence id, the first sequence number that the user may read.</param>
+    /// <param name="before">The page has only messages before this journal position.</param>
     /// <param name="limit">The size of the page.</param>
     public async Task<MentionPage> ListAsync(
         string user,
@@ -138,14 +144,14 @@ internal sealed class UserMentions
             : new MentionPage(found, floor, tail.IsPartial);
     }
 
-    /// <summary>The users for whom a message counts as an unread mention.</summary>
+    /// <summary>Returns the users for whom a message counts as an unread mention.</summary>
     public async Task<List<string>> UnreadByAsync(string room, long seq)
     {
         var found = await _source.FindAsync([(RoomJournal.IdOf(room), seq)]).ConfigureAwait(false);
         if (found is not [{ Said.IsDeleted: false } message])
             return [];
 
-        // One row at least, whose first column says whether the table has the message as it reads now.
+        // The first column tells whether the table of mentions reflects the message's current text.
         var stored = await _reader
             .ReadAsync(
                 new(
@@ -168,7 +174,10 @@ internal sealed class UserMentions
         return await UnreadByAsync(room, seq, [.. users], notBlocking: message.Said.User).ConfigureAwait(false);
     }
 
-    /// <summary>Those of some users who are members, have not read a message, and have not blocked the user who is named.</summary>
+    /// <summary>
+    /// Returns those of the users who are members, have not read a message, and have not blocked the user
+    /// <paramref name="notBlocking"/>.
+    /// </summary>
     public async Task<List<string>> UnreadByAsync(
         string room,
         long seq,
@@ -182,10 +191,8 @@ internal sealed class UserMentions
                     new(
                         $"""
                         SELECT m.user_name FROM {_store.Table(RoomSchema.Members)} m
-                        WHERE m.room = @room AND {_store.Sql.Among(
-                            "m.user_name",
-                            "users"
-                        )} AND m.since > 0 AND m.read_to < @seq
+                        WHERE m.room = @room AND {_store.Sql.Among("m.user_name", "users")}
+                            AND m.since > 0 AND m.read_to < @seq
                             AND {IsNotBlocked("m.user_name", "@author")}
                         """,
                         ("room", RoomJournal.IdOf(room)),
@@ -200,7 +207,7 @@ internal sealed class UserMentions
     private string IsNotBlocked(string user, string author) =>
         $"NOT EXISTS (SELECT 1 FROM {_blocks} b WHERE b.user_name = {user} AND b.blocked = {author})";
 
-    /// <summary>Without the mentions by blocked users.</summary>
+    /// <summary>Returns the mentions that are not stored yet, without those by blocked users.</summary>
     private async Task<MentionTail> TailAsync(string user, List<EventSpan> rooms)
     {
         var tail = await Unresolved.OfAsync(user, rooms).ConfigureAwait(false);
@@ -209,14 +216,17 @@ internal sealed class UserMentions
         var authors = await _reader
             .ReadAsync(
                 new(
-                    $"SELECT a.author FROM {_store.Sql.Rows("authors", "author")} a WHERE {IsNotBlocked("@user", "a.author")}",
+                    $"""
+                    SELECT a.author FROM {_store.Sql.Rows("authors", "author")} a
+                    WHERE {IsNotBlocked("@user", "a.author")}
+                    """,
                     ("user", user),
                     ("authors", _store.Sql.List(tail.Found.Select(message => message.Said.User).Distinct()))
                 ),
                 row => row.GetString(0)
             )
             .ConfigureAwait(false);
-        var heard = authors.ToHashSet(StringComparer.Ordinal);
-        return tail with { Found = tail.Found.FindAll(message => heard.Contains(message.Said.User)) };
+        var unblockedAuthors = authors.ToHashSet(StringComparer.Ordinal);
+        return tail with { Found = tail.Found.FindAll(message => unblockedAuthors.Contains(message.Said.User)) };
     }
 }

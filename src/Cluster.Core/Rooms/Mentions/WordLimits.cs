@@ -3,20 +3,28 @@ using System.Text;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Where a mention may begin and end in a folded text. Pure.</summary>
+/// <summary>
+/// The word boundaries at which a mention may begin and end, in a text that <see cref="MentionNames"/> has folded.
+/// Pure.
+/// </summary>
 internal static class WordLimits
 {
-    /// <summary>Before a letter or digit, these continue a name, a mail address or a package's name.</summary>
+    /// <summary>
+    /// Before a letter or digit, these characters continue a name, an email address or a package name.
+    /// </summary>
     private const string Joiners = "-./@\u2010\u2011\u200c\u200d";
 
-    /// <summary>False in a mail address.</summary>
+    /// <summary>
+    /// Returns whether the character at index <paramref name="sign"/> begins a word. The at sign of an email address
+    /// does not.
+    /// </summary>
     public static bool IsStart(string text, int sign)
     {
         var before = text.AsSpan(0, sign);
         while (!before.IsEmpty)
         {
             Rune.DecodeLastFromUtf16(before, out var last, out var length);
-            if (!IsMark(last) && last.Value != '_')
+            if (!IsCombiningMark(last) && last.Value != '_')
                 return !IsOfSpacedWord(last);
             before = before[..^length];
         }
@@ -24,12 +32,15 @@ internal static class WordLimits
         return true;
     }
 
-    /// <summary>Whether the name between an at sign and <paramref name="end"/> is not just the beginning of a longer one.</summary>
+    /// <summary>
+    /// Returns whether the name between an at sign and <paramref name="end"/> is complete, and not just the beginning
+    /// of a longer one.
+    /// </summary>
     public static bool IsEnd(string text, int sign, int end)
     {
         var rest = text.AsSpan(end);
         var next = First(rest);
-        if (IsMark(next))
+        if (IsCombiningMark(next))
             return false;
         if (next.Value == '_')
             return IsEmphasised(text, sign) && !IsOfSpacedWord(First(rest.TrimStart('_')));
@@ -44,7 +55,10 @@ internal static class WordLimits
         return IsUnspaced(last) || IsUnspaced(next);
     }
 
-    /// <summary>An underscore at the beginning of a word has opened Markdown's emphasis. Otherwise one is part of the name.</summary>
+    /// <summary>
+    /// Returns whether an earlier underscore at the beginning of a word has opened Markdown emphasis. Otherwise an
+    /// underscore is part of the name.
+    /// </summary>
     private static bool IsEmphasised(string text, int sign)
     {
         for (var at = sign - 1; at >= 0 && text[at] != '\n'; at--)
@@ -62,7 +76,7 @@ internal static class WordLimits
         return first;
     }
 
-    private static bool IsMark(Rune rune) =>
+    private static bool IsCombiningMark(Rune rune) =>
         Rune.GetUnicodeCategory(rune)
             is UnicodeCategory.NonSpacingMark
                 or UnicodeCategory.SpacingCombiningMark
@@ -72,7 +86,7 @@ internal static class WordLimits
 
     private static bool IsKatakana(Rune rune) => rune.Value is (>= 0x30A1 and <= 0x30FA) or 0x30FC;
 
-    /// <summary>Of a script that puts no space after a name.</summary>
+    /// <summary>Returns whether a character belongs to a script that puts no space after a name.</summary>
     private static bool IsUnspaced(Rune rune) =>
         rune.Value
             is (>= 0x0E00 and <= 0x109F) // Thai, Lao, Tibetan, Myanmar

@@ -4,10 +4,13 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Adds a piece to the user's open message. It has no event, and its version makes a retry harmless.</summary>
+/// <summary>
+/// Adds a piece to the user's open message, which is a message that is being streamed. It produces no event, and the
+/// piece's version makes a retry harmless.
+/// </summary>
 internal sealed record AppendCommand(string User, long Of, Piece Piece) : RoomCommand(User)
 {
-    /// <summary>The reply waits until the text so far is in the database.</summary>
+    /// <summary>Whether the reply waits until the text so far is stored in the database.</summary>
     public bool IsStored { get; init; }
 
     public override uint Mark => MarkOf("append", number: Of);
@@ -17,16 +20,18 @@ internal sealed record AppendCommand(string User, long Of, Piece Piece) : RoomCo
     public override RoomEffects Effects => RoomEffects.Speak;
 }
 
-/// <summary>Ends an open message with its text so far. The room itself does so as the empty user.</summary>
+/// <summary>Ends an open message with its text so far. The user is empty if the room itself ends the message.</summary>
 internal sealed record EndStreamCommand(string User, long Of, StreamState How) : ChangeCommand(User, Of)
 {
-    /// <summary>From the writer: the version of its last piece.</summary>
+    /// <summary>If the writer sends the command: the version of its last piece.</summary>
     public long Version { get; init; }
 
-    /// <summary>The room's actor looks it up.</summary>
+    /// <summary>The text so far, which the room's actor looks up.</summary>
     public Draft Draft { get; init; } = Draft.Empty;
 
-    /// <summary>The author of the message that it replies to, which is looked up too; null for none.</summary>
+    /// <summary>
+    /// The author of the message that the open message replies to, which the actor also looks up; null for none.
+    /// </summary>
     public string? Asker { get; init; }
 
     public override uint Mark => MarkOf("end", How.ToString(), number: Of);

@@ -1,8 +1,8 @@
 namespace ActorCluster.Rooms;
 
-/// <summary>The text so far of an open message.</summary>
-/// <param name="Version">That of its last piece.</param>
-/// <param name="Text">At most <see cref="CharactersMax"/>.</param>
+/// <summary>The text so far of an open message, which is a message that is being streamed in pieces.</summary>
+/// <param name="Version">The version of the last piece.</param>
+/// <param name="Text">The text, of at most <see cref="CharactersMax"/> characters.</param>
 internal sealed record Draft(long Version, string Text)
 {
     /// <summary>At three bytes each, the whole text fits into one frame of Akka.Remote.</summary>
@@ -10,33 +10,47 @@ internal sealed record Draft(long Version, string Text)
 
     public static readonly Draft Empty = new(0, "");
 
-    /// <summary>A later attempt outranks all pieces of an earlier one. Clients write as attempt 0.</summary>
+    /// <summary>
+    /// Combines a writer's attempt and a piece's number. A later attempt outranks all pieces of an earlier one. Clients
+    /// write as attempt 0.
+    /// </summary>
     public static long VersionOf(int attempt, int piece) => ((long)attempt << 32) + piece;
 
     /// <summary>
-    /// Whether a piece is of a former writer. Only clients may repeat older pieces, since they need not wait for each answer.
+    /// Returns whether a piece comes from a writer that has been superseded. Only clients may resend older pieces,
+    /// since they need not wait for each reply.
     /// </summary>
     public bool Outranks(long version) => version < Version && Version >= VersionOf(1, 0);
 
     public Draft OrNewer(Draft? other) => other?.Version > Version ? other : this;
 
-    /// <summary>Itself for a piece that it has, and null if an earlier piece is missing.</summary>
-    public Draft? With(Piece piece) =>
-        piece.Version <= Version ? this
-        : piece.Keep == 0 ? new(piece.Version, piece.Text)
-        : piece.Version != Version + 1 || piece.Keep > Text.Length ? null
-        : new(piece.Version, (piece.Keep == Piece.KeepAll ? Text : Text[..piece.Keep]) + piece.Text);
+    /// <summary>
+    /// Applies a piece. Returns this draft if it already has the piece, and null if an earlier piece is missing.
+    /// </summary>
+    public Draft? With(Piece piece)
+    {
+        if (piece.Version <= Version)
+            return this;
+        if (piece.Keep == 0)
+            return new(piece.Version, piece.Text);
+        if (piece.Version != Version + 1 || piece.Keep > Text.Length)
+            return null;
+        var kept = piece.Keep == Piece.KeepAll ? Text : Text[..piece.Keep];
+        return new(piece.Version, kept + piece.Text);
+    }
 }
 
 /// <summary>A change of a <see cref="Draft"/>.</summary>
-/// <param name="Version">From <see cref="Draft.VersionOf"/>.</param>
-/// <param name="Keep">How many characters stay before the text. With 0 it needs no earlier piece.</param>
-/// <param name="Text">What is added.</param>
+/// <param name="Version">The version, from <see cref="Draft.VersionOf"/>.</param>
+/// <param name="Keep">
+/// How many characters of the draft are kept, or <see cref="KeepAll"/>. With 0, the piece needs no earlier one.
+/// </param>
+/// <param name="Text">The text that is appended to the kept characters.</param>
 internal readonly record struct Piece(long Version, int Keep, string Text)
 {
     public const int KeepAll = -1;
 
-    /// <summary>The piece that turns one text into another. It splits no surrogate pair.</summary>
+    /// <summary>Returns the piece that turns one text into another. It splits no surrogate pair.</summary>
     public static Piece Between(string before, string after, long version)
     {
         var keep = before.AsSpan().CommonPrefixLength(after);

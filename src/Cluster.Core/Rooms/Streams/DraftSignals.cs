@@ -2,14 +2,19 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>Tells the nodes that follow a room of a change of an open message.</summary>
-/// <param name="Key">The room's.</param>
+/// <summary>Notifies the nodes that subscribe to a room of a change to a message that is being streamed.</summary>
+/// <param name="Key">The room's key.</param>
 /// <param name="Of">The message's sequence number.</param>
-/// <param name="Head">The room's newest event. A reader who has not had it may have been removed by it.</param>
+/// <param name="Head">
+/// The room's newest event. A reader must have reached it first, because an event up to it may have ended their
+/// membership.
+/// </param>
 /// <param name="Piece">The change.</param>
 internal sealed record DraftChanged(string Key, long Of, long Head, Piece Piece) : IEntitySignal, ISized
 {
-    /// <summary>It only names the current version, for nodes that may lack it.</summary>
+    /// <summary>
+    /// Whether the signal has no text, and only announces the current version to nodes that may lack it.
+    /// </summary>
     public bool IsReminder { get; init; }
 
     public bool MayBeLate => false;
@@ -17,5 +22,5 @@ internal sealed record DraftChanged(string Key, long Of, long Head, Piece Piece)
     public int Size => FrameBudget.OfText(Key.Length + Piece.Text.Length);
 }
 
-/// <summary>A node lacks a piece, and asks the room for the whole text.</summary>
+/// <summary>Asks the room for the whole text of a streamed message, because a node has missed a piece.</summary>
 internal sealed record DraftWanted(string Key, long Of) : IEntitySignal;

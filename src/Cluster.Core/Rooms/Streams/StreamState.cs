@@ -6,15 +6,15 @@ public enum StreamState
     /// <summary>The message was sent whole.</summary>
     None,
 
-    /// <summary>It is still being written.</summary>
+    /// <summary>The message is still being written.</summary>
     Open,
 
-    /// <summary>Its writer has finished it.</summary>
+    /// <summary>The writer has finished the message.</summary>
     Complete,
 
-    /// <summary>A user has stopped it.</summary>
+    /// <summary>A user has stopped the message.</summary>
     Stopped,
 
-    /// <summary>Its writer has failed, fallen silent, reached a limit or lost the right to write.</summary>
+    /// <summary>The writer has failed, timed out, reached a limit or lost the right to write.</summary>
     Interrupted,
 }

@@ -1,0 +1,24 @@
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Entities;
+
+/// <summary>The base type of the events that entities write to the journal.</summary>
+internal abstract record JournalEvent : IWire, IFollowsOn, IWritesBeside, IMayBeAbandoned
+{
+    /// <inheritdoc />
+    public IReadOnlyList<StoreStatement> Beside { get; init; } = [];
+
+    /// <inheritdoc />
+    public CancellationToken Abandoned { get; set; }
+
+    /// <summary>Converts the event to the form that subscribers receive.</summary>
+    public abstract EntityItem ToItem(long seq);
+
+    /// <summary>Creates the exception for a row that is not an event or snapshot of the expected type.</summary>
+    public static InvalidDataException Unknown(object row) =>
+        new(
+            (row as UnknownWire)?.Fault
+                ?? $"'{(row as UnknownWire)?.Manifest ?? row.GetType().Name}' is of a newer release; update this node."
+        );
+}

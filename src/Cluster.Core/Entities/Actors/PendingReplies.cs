@@ -1,0 +1,88 @@
+using Akka.Actor;
+
+namespace ActorCluster.Entities;
+
+/// <summary>A reply that is sent once event <paramref name="Seq"/> is committed.</summary>
+internal readonly record struct PendingReply(long Seq, IActorRef Caller, EntityAnswer Answer)
+{
+    /// <summary>Whether the commit also writes text columns, which the database may reject.</summary>
+    public bool WritesText { get; init; }
+
+    /// <summary>The call, if the reply reports that it arrived before its predecessor; otherwise null.</summary>
+    public EntityCall? Early { get; init; }
+}
+
+/// <summary>
+/// An entity's replies that wait for a commit, or for the journal to confirm that its memory is current.
+/// </summary>
+/// <remarks>It belongs to the entity's actor, and may be used only while that actor handles a message.</remarks>
+internal sealed class PendingReplies(EntityOutbox outbox)
+{
+    private readonly Queue<PendingReply> _uncommitted = new();
+    private List<PendingReply>? _unconfirmed;
+    private List<PendingReply>? _confirming;
+    private long _committed;
+
+    public int Count => _uncommitted.Count + (_unconfirmed?.Count ?? 0) + (_confirming?.Count ?? 0);
+
+    public void AfterCommit(in PendingReply reply)
+    {
+        if (reply.Seq <= _committed)
+            outbox.Answer(reply.Caller, reply.Answer);
+        else
+            _uncommitted.Enqueue(reply);
+    }
+
+    public void AfterConfirmation(in PendingReply reply) => (_unconfirmed ??= []).Add(reply);
+
+    public void Committed(long seq)
+    {
+        _committed = seq;
+        while (_uncommitted.TryPeek(out var reply) && reply.Seq <= seq)
+        {
+            _uncommitted.Dequeue();
+            outbox.Answer(reply.Caller, reply.Answer);
+        }
+    }
+
+    /// <summary>
+    /// Returns true if the caller must read the journal now. That read confirms only the replies that were added before
+    /// it.
+    /// </summary>
+    public bool TryBeginConfirmation()
+    {
+        if (_confirming is not null || _unconfirmed is null)
+            return false;
+        _confirming = _unconfirmed;
+        _unconfirmed = null;
+        return true;
+    }
+
+    /// <summary>Removes and returns the replies for which the journal was read.</summary>
+    public IReadOnlyList<PendingReply> EndConfirmation()
+    {
+        var replies = _confirming ?? [];
+        _confirming = null;
+        return replies;
+    }
+
+    public void RejectUnconfirmed(EntityFailure reason)
+    {
+        foreach (var reply in EndConfirmation().Concat(_unconfirmed ?? []))
+            Reject(reply, reason);
+        _unconfirmed = null;
+    }
+
+    /// <summary>Sends a failure in place of every pending reply.</summary>
+    /// <param name="reason">The failure to send.</param>
+    /// <param name="ofText">Replaces it for requests that write text, if the database has rejected a text.</param>
+    public void RejectAll(EntityFailure reason, EntityFailure? ofText = null)
+    {
+        while (_uncommitted.TryDequeue(out var reply))
+            Reject(reply, reply.WritesText ? ofText ?? reason : reason);
+        RejectUnconfirmed(reason);
+    }
+
+    public void Reject(in PendingReply reply, EntityFailure reason) =>
+        outbox.Answer(reply.Caller, EntityAnswer.Failed(reply.Answer.Number, reason));
+}

@@ -1,0 +1,19 @@
+namespace ActorCluster.Entities;
+
+/// <summary>Connects listeners to entities. Thread-safe; no call blocks.</summary>
+internal interface IEntitySubscriptions
+{
+    /// <summary>
+    /// Raised when the database may have lost commits. Nothing that was read from it, or sent to clients, can be relied
+    /// on.
+    /// </summary>
+    event Action? WentBack;
+
+    /// <summary>
+    /// Subscribes to the events that are committed from now on. Call it again every 2 s, because an entity drops a
+    /// subscription that is not renewed.
+    /// </summary>
+    void Follow(string key, IEntityListener listener);
+
+    void Unfollow(string key, IEntityListener listener);
+}

@@ -1,0 +1,48 @@
+namespace ActorCluster.Entities;
+
+/// <summary>The range of an entity's events that a reader may read.</summary>
+/// <param name="First">The sequence number of the first event.</param>
+/// <param name="Head">The sequence number of the newest event.</param>
+/// <param name="HeadAt">The time of the newest event; 0 if it is not known.</param>
+internal readonly record struct StreamBounds(long First, long Head, long HeadAt);
+
+/// <summary>
+/// Finds how much of what a reader has seen is still an entity's history. A restore or a failover of the database can
+/// replace its newest events.
+/// </summary>
+/// <remarks>
+/// An event is recognized by its time: an event that later reused its sequence number has a later time.
+/// </remarks>
+internal static class StreamRewind
+{
+    /// <summary>
+    /// Returns the newest event that both the reader and the entity have. That is <paramref name="after"/> if nothing
+    /// was replaced.
+    /// </summary>
+    /// <param name="after">The reader's cursor.</param>
+    /// <param name="at">The time of the event that the reader saw at its cursor; 0 if it saw none.</param>
+    /// <param name="bounds">The entity's bounds, requested after the reader arrived.</param>
+    /// <param name="timeOf">Reads the time of an event; null for an event that is no longer stored.</param>
+    public static async Task<long> FindAsync(long after, long at, StreamBounds bounds, Func<long, Task<long?>> timeOf)
+    {
+        if (at == 0 || after < bounds.First)
+            return Math.Min(after, bounds.Head);
+        if (after == bounds.Head && at == bounds.HeadAt)
+            return after;
+        if (after <= bounds.Head && (await timeOf(after).ConfigureAwait(false) ?? at) == at)
+            return after;
+
+        // A binary search for the newest event that is not later than the reader's.
+        var shared = bounds.First - 1;
+        for (var last = Math.Min(after - 1, bounds.Head); shared < last; )
+        {
+            var middle = shared + ((last - shared + 1) / 2);
+            if (await timeOf(middle).ConfigureAwait(false) > at)
+                last = middle - 1;
+            else
+                shared = middle;
+        }
+
+        return shared;
+    }
+}

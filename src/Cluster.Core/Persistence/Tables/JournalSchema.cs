@@ -1,0 +1,71 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>
+/// The tables of the journal. Their names differ from those of the classic engine, which may share the database.
+/// </summary>
+internal static class JournalSchema
+{
+    public const string Journal = "ac_journal";
+    public const string Snapshots = "ac_snapshot";
+    public const string Tags = "ac_tags";
+
+    /// <summary>
+    /// Whether a persistence id is that of a room or a conference, and not of the application's own actors.
+    /// </summary>
+    public static bool IsOfARoom(string id) =>
+        id.IndexOf('/', StringComparison.Ordinal) is > 0 and var end
+        && id.AsSpan(0, end) is "room" or "private" or "direct" or "conference";
+
+    /// <summary>
+    /// Returns the statements that create the missing tables. Run them in order, under a lock that excludes other
+    /// nodes: even <c>IF NOT EXISTS</c> fails if two nodes run it at once.
+    /// </summary>
+    /// <remarks>
+    /// The unique key on persistence id and sequence number ensures that only one of two actors with the same id can
+    /// write.
+    /// </remarks>
+    public static IReadOnlyList<string> Statements(StoreAddress store)
+    {
+        var number = store.Sql.BigIntType;
+        var text = "TEXT";
+        var bytes = store.Sql.BlobType;
+        var flag = store.Sql.BooleanType;
+        var ordering = store.Sql.IdentityKey;
+        return
+        [
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Journal)} (
+                  ordering {ordering},
+                  persistence_id {text} NOT NULL,
+                  sequence_number {number} NOT NULL,
+                  deleted {flag} NOT NULL,
+                  created {number} NOT NULL,
+                  identifier {number},
+                  manifest {text},
+                  message {bytes} NOT NULL,
+                  UNIQUE (persistence_id, sequence_number))
+                """,
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Tags)} (
+                  ordering_id {number} NOT NULL,
+                  tag {text} NOT NULL,
+                  persistence_id {text} NOT NULL,
+                  sequence_nr {number} NOT NULL,
+                  PRIMARY KEY (tag, ordering_id))
+                """,
+            $"CREATE INDEX IF NOT EXISTS {Tags}_entity ON {store.Table(Tags)} (persistence_id, sequence_nr)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {store.Table(Snapshots)} (
+                  persistence_id {text} NOT NULL,
+                  sequence_number {number} NOT NULL,
+                  created {number} NOT NULL,
+                  serializer_id {number},
+                  manifest {text},
+                  snapshot {bytes} NOT NULL,
+                  PRIMARY KEY (persistence_id, sequence_number))
+                """,
+        ];
+    }
+}

@@ -1,0 +1,241 @@
+using System.Diagnostics;
+using ActorCluster.Storage;
+using Npgsql;
+using NpgsqlTypes;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>
+/// One of the connections of <see cref="PostgresWriter"/>. It reconnects after a failure. Calls must not overlap.
+/// </summary>
+internal sealed class PostgresLane : IAsyncDisposable
+{
+    private const int AttemptsMax = 3;
+
+    /// <summary>
+    /// A proxy or an administrator may have closed a connection that was idle for this long, so it is tested before a
+    /// write relies on it.
+    /// </summary>
+    private static readonly TimeSpan s_testAfterIdle = TimeSpan.FromSeconds(5);
+
+    private static readonly NpgsqlDbType[] s_parameterTypes =
+    [
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bigint,
+        NpgsqlDbType.Bigint,
+        NpgsqlDbType.Array | NpgsqlDbType.Integer,
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bytea,
+        NpgsqlDbType.Array | NpgsqlDbType.Text,
+        NpgsqlDbType.Array | NpgsqlDbType.Bigint,
+    ];
+
+    private readonly StoreAddress _store;
+    private readonly JournalSequence _sequence;
+    private readonly string _insert;
+    private readonly string _insertTagged;
+    private StoreSession? _db;
+    private NpgsqlCommand? _prepared;
+    private long _usedAt;
+
+    public PostgresLane(StoreAddress store)
+    {
+        _store = store;
+        _sequence = new JournalSequence(store);
+        var table = store.Table(JournalSchema.Journal);
+        // All or nothing: no row is inserted if the preceding event of any actor is missing.
+        _insert = $"""
+            INSERT INTO {table}(persistence_id, sequence_number, created, identifier, manifest, message, deleted)
+            SELECT id, seq, $3, serializer, manifest, message, false
+            FROM unnest($1, $2, $4, $5, $6) r(id, seq, serializer, manifest, message)
+            WHERE NOT EXISTS (
+                SELECT FROM unnest($7, $8) f(id, seq)
+                WHERE NOT EXISTS (SELECT FROM {table} j WHERE j.persistence_id = f.id AND j.sequence_number = f.seq))
+            RETURNING {_sequence.Guard}
+            """;
+        _insertTagged = $"""
+            WITH j AS ({_insert} AS guard, ordering, persistence_id, sequence_number),
+            t AS (INSERT INTO {store.Table(JournalSchema.Tags)}(ordering_id, tag, persistence_id, sequence_nr)
+                SELECT ordering, tag, persistence_id, sequence_number
+                FROM j JOIN unnest($9, $10, $11) t(id, seq, tag) ON id = persistence_id AND seq = sequence_number
+                ON CONFLICT DO NOTHING)
+            SELECT count(*) FROM j
+            """;
+    }
+
+    /// <summary>
+    /// Inserts events in one commit. Returns false, with nothing written, if any of them does not continue its actor's
+    /// journal.
+    /// </summary>
+    public async Task<bool> TryInsertAsync(List<EventsWork> writes)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await TryInsertAsync(await SessionAsync().ConfigureAwait(false), writes).ConfigureAwait(false);
+            }
+            catch (PostgresException error)
+                when (attempt < AttemptsMax && (JournalSequence.IsOfTheGuard(error) || IsDuplicateInJournal(error)))
+            {
+                // The position was already in use. Opening the next session raises the sequence.
+                await DisposeAsync().ConfigureAwait(false);
+            }
+            catch (Exception)
+            {
+                await DisposeAsync().ConfigureAwait(false);
+                throw;
+            }
+        }
+    }
+
+    /// <summary>Runs statements in one commit.</summary>
+    public async Task RunAsync(List<StoreStatement> statements)
+    {
+        try
+        {
+            var db = await SessionAsync().ConfigureAwait(false);
+            await using var transaction = statements.Count > 1 ? await db.BeginAsync().ConfigureAwait(false) : null;
+            await db.RunAllAsync(statements).ConfigureAwait(false);
+            if (transaction is not null)
+                await transaction.CommitAsync().ConfigureAwait(false);
+        }
+        catch (Exception)
+        {
+            await DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_db is not null)
+            await _db.DisposeAsync().ConfigureAwait(false);
+        _db = null;
+        _prepared = null;
+    }
+
+    private async ValueTask<StoreSession> SessionAsync()
+    {
+        if (_db is not null && !await CanReuseAsync(_db).ConfigureAwait(false))
+            await DisposeAsync().ConfigureAwait(false);
+        _usedAt = Stopwatch.GetTimestamp();
+        if (_db is not null)
+            return _db;
+        _db = await _store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+        await _sequence.CatchUpAsync(_db).ConfigureAwait(false);
+        return _db;
+    }
+
+    private async ValueTask<bool> CanReuseAsync(StoreSession db)
+    {
+        if (!db.IsUsable)
+            return false;
+        return Stopwatch.GetElapsedTime(_usedAt) < s_testAfterIdle || await PingAsync(db).ConfigureAwait(false);
+    }
+
+    private static bool IsDuplicateInJournal(PostgresException error) =>
+        error is { SqlState: PostgresErrorCodes.UniqueViolation, TableName: JournalSchema.Journal };
+
+    private async Task<bool> TryInsertAsync(StoreSession db, List<EventsWork> writes)
+    {
+        try
+        {
+            if (writes.TrueForAll(w => w.Beside.Count == 0))
+                return await InsertAsync(db, writes).ConfigureAwait(false);
+            await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+            if (!await InsertAsync(db, writes).ConfigureAwait(false))
+                return false;
+            await db.RunAllAsync(writes.SelectMany(w => w.Beside)).ConfigureAwait(false);
+            await transaction.CommitAsync().ConfigureAwait(false);
+            return true;
+        }
+        catch (PostgresException duplicate) when (IsDuplicateInJournal(duplicate))
+        {
+            // Only a violation of the key on id and sequence number means that another actor has written. That key may
+            // have been recreated under any name, so its definition is checked.
+            var key = await db.AskAsync(
+                    "SELECT pg_get_indexdef(to_regclass(format('%I.%I', @schema, @key)))",
+                    ("schema", _store.Schema),
+                    ("key", duplicate.ConstraintName)
+                )
+                .ConfigureAwait(false);
+            if (key is string definition && definition.Contains("sequence_number", StringComparison.Ordinal))
+                return false;
+            throw;
+        }
+    }
+
+    private static async Task<bool> PingAsync(StoreSession db)
+    {
+        var ping = db.RunAsync("SELECT 1");
+        await ((Task)ping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return ping.IsCompletedSuccessfully;
+    }
+
+    private async Task<bool> InsertAsync(StoreSession db, List<EventsWork> writes)
+    {
+        var command = _prepared ??= await db.AwaitAsync(() => PrepareAsync((NpgsqlConnection)db.Connection))
+            .ConfigureAwait(false);
+        var rows = writes.Sum(w => w.Entries.Count);
+        Fill(command, writes, rows);
+        var tags = writes
+            .SelectMany(w => w.Entries.SelectMany(e => (e.Tags ?? []).Select(tag => (w.Id, e.Seq, Tag: tag))))
+            .ToList();
+        if (tags.Count == 0)
+            return await db.AwaitAsync(command.ExecuteNonQueryAsync).ConfigureAwait(false) == rows;
+
+        var tagged = new NpgsqlCommand(_insertTagged, command.Connection);
+        foreach (NpgsqlParameter parameter in command.Parameters)
+            tagged.Parameters.Add(parameter.Clone());
+        object[] tagColumns = [tags.ConvertAll(t => t.Id), tags.ConvertAll(t => t.Seq), tags.ConvertAll(t => t.Tag)];
+        foreach (var values in tagColumns)
+            tagged.Parameters.Add(new NpgsqlParameter { Value = values });
+        return (long)(await db.AwaitAsync(tagged.ExecuteScalarAsync).ConfigureAwait(false))! == rows;
+    }
+
+    private async Task<NpgsqlCommand> PrepareAsync(NpgsqlConnection connection)
+    {
+        var command = new NpgsqlCommand(_insert, connection);
+        foreach (var type in s_parameterTypes)
+            command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type });
+        await command.PrepareAsync().ConfigureAwait(false);
+        return command;
+    }
+
+    private static void Fill(NpgsqlCommand command, List<EventsWork> writes, int count)
+    {
+        var ids = new string[count];
+        var seqs = new long[count];
+        var serializers = new int[count];
+        var manifests = new string[count];
+        var messages = new byte[count][];
+        var index = 0;
+        foreach (var write in writes)
+        {
+            foreach (var entry in write.Entries)
+            {
+                ids[index] = write.Id;
+                seqs[index] = entry.Seq;
+                serializers[index] = entry.Serializer;
+                manifests[index] = entry.Manifest;
+                messages[index++] = entry.Message;
+            }
+        }
+
+        var withPredecessor = writes.FindAll(w => w.Follows > 0);
+        object[] values =
+        [
+            ids,
+            seqs,
+            DateTime.UtcNow.Ticks,
+            serializers,
+            manifests,
+            messages,
+            withPredecessor.Select(w => w.Id).ToArray(),
+            withPredecessor.Select(w => w.Follows).ToArray(),
+        ];
+        for (var i = 0; i < values.Length; i++)
+            command.Parameters[i].Value = values[i];
+    }
+}

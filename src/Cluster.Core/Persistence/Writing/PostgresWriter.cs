@@ -1,0 +1,118 @@
+using ActorCluster.Storage;
+using Npgsql;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>
+/// Writes the journal to PostgreSQL. Events that were queued during the previous commit are inserted together, by one
+/// statement.
+/// </summary>
+internal sealed class PostgresWriter : IStoreWriter
+{
+    public const int DefaultLanes = 2;
+
+    private readonly StoreQueue _queue = new();
+
+    /// <param name="store">The database.</param>
+    /// <param name="lanes">
+    /// The number of connections. With two, one prepares the next commit while the other waits for the disk.
+    /// </param>
+    public PostgresWriter(StoreAddress store, int lanes = DefaultLanes)
+    {
+        for (var i = 0; i < lanes; i++)
+            _ = Task.Run(() => LoopAsync(store));
+    }
+
+    public Task WriteAsync(StoreWork work)
+    {
+        _queue.Add(work);
+        return work.Done;
+    }
+
+    public void Dispose() => _queue.Close();
+
+    private async Task LoopAsync(StoreAddress store)
+    {
+        await using var lane = new PostgresLane(store);
+        while (true)
+        {
+            await _queue.WaitAsync().ConfigureAwait(false);
+            if (_queue.Take() is not { } writes)
+                break;
+            store.Health.CommitBegins();
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count == 0)])
+                .ConfigureAwait(false);
+            await WriteAsync(lane, [.. writes.OfType<EventsWork>().Where(w => w.Beside.Count > 0)])
+                .ConfigureAwait(false);
+            // Complete the events first, so that no message waits for bookkeeping such as read positions.
+            StoreQueue.Tell([.. writes.OfType<EventsWork>()]);
+            List<StatementWork> statements = [.. writes.OfType<StatementWork>()];
+            await RunAsync(lane, statements).ConfigureAwait(false);
+            store.Health.CommitEnded(StoreWork.FailureIn(writes));
+            StoreQueue.Tell([.. statements]);
+        }
+
+        _queue.Close(); // This wakes the next lane, so that it stops too.
+    }
+
+    private static async Task WriteAsync(PostgresLane lane, List<EventsWork> writes)
+    {
+        if (writes.Count == 0)
+            return;
+        try
+        {
+            if (await lane.TryInsertAsync(writes).ConfigureAwait(false))
+                return;
+        }
+        catch (PostgresException error) when (writes.Count > 1 && IsCausedByAValue(error))
+        {
+            // The database rejects a value. Splitting the batch below finds the write that has it.
+        }
+        catch (Exception cause)
+        {
+            foreach (var write in writes)
+                write.Failure = cause;
+            return;
+        }
+
+        if (writes.Count == 1)
+        {
+            writes[0].Conflicts();
+            return;
+        }
+
+        // One failing write must not fail the others, so each half is retried separately.
+        var half = writes.Count / 2;
+        await WriteAsync(lane, writes[..half]).ConfigureAwait(false);
+        await WriteAsync(lane, writes[half..]).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Matches the SQLSTATE classes 22 (data exception), 23 (constraint violation) and 54 (limit exceeded).
+    /// </summary>
+    private static bool IsCausedByAValue(PostgresException error) =>
+        error.SqlState is ['2', '2' or '3', ..] or ['5', '4', ..];
+
+    /// <summary>
+    /// Runs all statements in one commit. If the server rejects that, it runs each unit of work separately.
+    /// </summary>
+    private static async Task RunAsync(PostgresLane lane, List<StatementWork> works)
+    {
+        if (works.Count == 0)
+            return;
+        try
+        {
+            await lane.RunAsync([.. works.SelectMany(work => work.Statements)]).ConfigureAwait(false);
+        }
+        catch (PostgresException) when (works.Count > 1)
+        {
+            foreach (var work in works)
+                await RunAsync(lane, [work]).ConfigureAwait(false);
+        }
+        catch (Exception cause)
+        {
+            foreach (var work in works)
+                work.Failure = cause;
+        }
+    }
+}

@@ -1,0 +1,216 @@
+using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+
+namespace ActorCluster.Persistence;
+
+/// <summary>
+/// Writes the journal to an SQLite file, on a dedicated thread because SQLite blocks. Writes that were queued during
+/// one commit share the next one.
+/// </summary>
+internal sealed class SqliteWriter : IStoreWriter
+{
+    private const int UniqueViolation = 2067; // SQLITE_CONSTRAINT_UNIQUE
+
+    private readonly StoreQueue _queue = new();
+    private readonly StoreAddress _store;
+    private readonly WriteTurnstile _turnstile;
+    private SqliteConnection? _connection;
+    private sqlite3_stmt? _insert;
+    private sqlite3_stmt? _findEvent;
+    private sqlite3_stmt? _insertTag;
+
+    public SqliteWriter(StoreAddress store)
+    {
+        _store = store;
+        _turnstile = WriteTurnstile.Of(store);
+        new Thread(Loop) { IsBackground = true, Name = "journal" }.Start();
+    }
+
+    public Task WriteAsync(StoreWork work)
+    {
+        _queue.Add(work);
+        return work.Done;
+    }
+
+    public void Dispose() => _queue.Close();
+
+    private void Loop()
+    {
+        while (true)
+        {
+            _queue.Wait();
+            if (_queue.Take() is not { } writes)
+                break;
+            _store.Health.CommitBegins();
+            Write(writes);
+            _store.Health.CommitEnded(StoreWork.FailureIn(writes));
+            StoreQueue.Tell(writes);
+        }
+        Close();
+        _turnstile.Dispose();
+    }
+
+    private void Write(List<StoreWork> writes)
+    {
+        var remaining = writes;
+        while (remaining.Count > 0)
+        {
+            var holdsTurnstile = false;
+            try
+            {
+                _turnstile.Enter();
+                holdsTurnstile = true;
+                Open();
+                Run("BEGIN IMMEDIATE");
+                var conflict = remaining.Find(work => !TryWrite(work));
+                Run(conflict is null ? "COMMIT" : "ROLLBACK");
+                if (conflict is null)
+                    return;
+                ((EventsWork)conflict).Conflicts();
+                remaining = [.. remaining.Where(w => w != conflict)]; // Retry the others without it.
+            }
+            catch (Exception cause) // The disk is full or unavailable. The next commit reopens the file.
+            {
+                Close();
+                foreach (var write in remaining)
+                    write.Failure = cause;
+                return;
+            }
+            finally
+            {
+                if (holdsTurnstile)
+                    _turnstile.Leave();
+            }
+        }
+    }
+
+    private bool TryWrite(StoreWork work)
+    {
+        if (work is EventsWork write)
+        {
+            if (!TryInsert(write))
+                return false;
+            foreach (var statement in write.Beside)
+                Run(statement);
+            return true;
+        }
+        foreach (var statement in ((StatementWork)work).Statements)
+            Run(statement);
+        return true;
+    }
+
+    private void Run(in StoreStatement statement)
+    {
+        using var command = _connection!.CreateCommand();
+        statement.Fill(command);
+        command.ExecuteNonQuery();
+    }
+
+    private bool TryInsert(EventsWork write)
+    {
+        if (write.Follows > 0)
+        {
+            raw.sqlite3_bind_text(_findEvent, 1, write.Id);
+            raw.sqlite3_bind_int64(_findEvent, 2, write.Follows);
+            if (Step(_findEvent!) != raw.SQLITE_ROW)
+                return false;
+        }
+        var now = DateTime.UtcNow.Ticks;
+        raw.sqlite3_bind_text(_insert, 1, write.Id);
+        raw.sqlite3_bind_int64(_insert, 3, now);
+        foreach (var entry in write.Entries)
+        {
+            raw.sqlite3_bind_int64(_insert, 2, entry.Seq);
+            raw.sqlite3_bind_int(_insert, 4, entry.Serializer);
+            raw.sqlite3_bind_text(_insert, 5, entry.Manifest);
+            if (entry.Message.Length > 0)
+                raw.sqlite3_bind_blob(_insert, 6, entry.Message);
+            else
+                raw.sqlite3_bind_zeroblob(_insert, 6, 0); // An empty span has no address, which SQLite takes for NULL.
+            if (Step(_insert!) == UniqueViolation)
+                return false;
+            if (entry.Tags is null)
+                continue;
+            // Read the event's row id now, because inserting a tag changes the last row id.
+            raw.sqlite3_bind_int64(_insertTag, 4, raw.sqlite3_last_insert_rowid(_connection!.Handle));
+            foreach (var tag in entry.Tags)
+            {
+                raw.sqlite3_bind_text(_insertTag, 1, tag);
+                raw.sqlite3_bind_text(_insertTag, 2, write.Id);
+                raw.sqlite3_bind_int64(_insertTag, 3, entry.Seq);
+                Step(_insertTag!);
+            }
+        }
+        return true;
+    }
+
+    /// <summary>
+    /// Executes a statement. Returns <c>SQLITE_ROW</c>, <c>SQLITE_DONE</c> or <see cref="UniqueViolation"/>, and throws
+    /// for any other result.
+    /// </summary>
+    private int Step(sqlite3_stmt statement)
+    {
+        var code = raw.sqlite3_step(statement);
+        if (code is not (raw.SQLITE_ROW or raw.SQLITE_DONE))
+            code = raw.sqlite3_extended_errcode(_connection!.Handle);
+        var error = code is raw.SQLITE_ROW or raw.SQLITE_DONE or UniqueViolation ? null : CreateException(code);
+        raw.sqlite3_reset(statement);
+        return error is null ? code : throw error;
+    }
+
+    private void Open()
+    {
+        if (_connection is not null)
+            return;
+        _connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder(_store.ConnectionString) { Pooling = false }.ConnectionString
+        );
+        _connection.Open();
+        SqliteDurability.Apply(_connection);
+        // The timeout is for writers that bypass the turnstile, such as a backup or a node that registers.
+        Run("PRAGMA busy_timeout=2000; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON");
+        _insert = Prepare(
+            $"""
+            INSERT INTO {JournalSchema.Journal}(persistence_id, sequence_number, created, identifier, manifest,
+                message, deleted)
+            VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0)
+            """
+        );
+        _insertTag = Prepare(
+            $"""
+            INSERT OR IGNORE INTO {JournalSchema.Tags}(ordering_id, tag, persistence_id, sequence_nr)
+            VALUES(?4, ?1, ?2, ?3)
+            """
+        );
+        _findEvent = Prepare($"SELECT 1 FROM {JournalSchema.Journal} WHERE persistence_id=?1 AND sequence_number=?2");
+    }
+
+    private sqlite3_stmt Prepare(string sql)
+    {
+        var code = raw.sqlite3_prepare_v3(_connection!.Handle, sql, raw.SQLITE_PREPARE_PERSISTENT, out var statement);
+        return code == raw.SQLITE_OK ? statement : throw CreateException(code);
+    }
+
+    private void Run(string sql)
+    {
+        var code = raw.sqlite3_exec(_connection!.Handle, sql);
+        if (code != raw.SQLITE_OK)
+            throw CreateException(code);
+    }
+
+    private SqliteException CreateException(int code) =>
+        new(raw.sqlite3_errmsg(_connection!.Handle).utf8_to_string(), code & 0xff, code);
+
+    private void Close()
+    {
+        _insert?.Dispose();
+        _findEvent?.Dispose();
+        _insertTag?.Dispose();
+        _connection?.Dispose();
+        _insert = null;
+        _findEvent = null;
+        _insertTag = null;
+        _connection = null;
+    }
+}

@@ -1,0 +1,93 @@
+namespace ActorCluster.Persistence;
+
+/// <summary>The queue of pending writes. Writes that arrive during one commit form the next one.</summary>
+/// <remarks>Thread-safe. Each persistent actor has one write in flight, which bounds the queue.</remarks>
+internal sealed class StoreQueue
+{
+    private const int RowsMax = 2_000; // A commit must not hold up other processes for long.
+
+    private readonly Lock _lock = new();
+    private readonly Queue<StoreWork> _writes = new();
+    private readonly SemaphoreSlim _hasWork = new(0);
+    private bool _isClosed;
+
+    public void Add(StoreWork write)
+    {
+        lock (_lock)
+        {
+            if (!_isClosed)
+            {
+                _writes.Enqueue(write);
+                if (_writes.Count == 1)
+                    _hasWork.Release();
+                return;
+            }
+        }
+        write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
+        write.Tell();
+    }
+
+    /// <summary>Waits until there is something to write; call <see cref="Take"/> then.</summary>
+    public void Wait() => _hasWork.Wait();
+
+    /// <inheritdoc cref="Wait" />
+    public Task WaitAsync() => _hasWork.WaitAsync();
+
+    /// <summary>Removes and returns the writes for one commit; null when the queue is closed.</summary>
+    public List<StoreWork>? Take()
+    {
+        var taken = new List<StoreWork>();
+        lock (_lock)
+        {
+            if (_isClosed)
+                return null;
+            for (var rows = 0; rows < RowsMax && _writes.TryDequeue(out var write); rows += write.Rows)
+                taken.Add(write);
+            if (_writes.Count > 0)
+                _hasWork.Release();
+        }
+        if (taken.FindAll(w => w.IsGivenUp) is { Count: > 0 } abandoned)
+        {
+            taken.RemoveAll(abandoned.Contains);
+            foreach (var write in abandoned)
+                write.Failure = new OperationCanceledException("The caller has stopped waiting for the write.");
+            Tell(abandoned); // The actor's next incarnation waits until this write has completed.
+        }
+        return taken;
+    }
+
+    /// <summary>Fails all queued writes, and all later ones.</summary>
+    public void Close()
+    {
+        List<StoreWork> remaining;
+        lock (_lock)
+        {
+            _isClosed = true;
+            remaining = [.. _writes];
+            _writes.Clear();
+            _hasWork.Release();
+        }
+        foreach (var write in remaining)
+            write.Failure = new ObjectDisposedException("journal", "The journal is closed.");
+        Tell(remaining);
+    }
+
+    /// <summary>
+    /// Completes the tasks of these writes in one thread pool work item, so that their continuations do not delay the
+    /// writer.
+    /// </summary>
+    public static void Tell(List<StoreWork> done)
+    {
+        if (done.Count == 0)
+            return;
+        ThreadPool.UnsafeQueueUserWorkItem(
+            static writes =>
+            {
+                foreach (var write in writes)
+                    write.Tell();
+            },
+            done,
+            preferLocal: false
+        );
+    }
+}

@@ -1,0 +1,88 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Notifies the users of one direct conversation when an event changes their lists of rooms without changing a
+/// membership.
+/// </summary>
+/// <remarks>
+/// It belongs to the conversation's actor, and may be used only while that actor handles a message. Leaving a
+/// conversation only hides it, and is not an event. So the database is queried for users who have hidden it: at the
+/// first message after the actor starts, and at the first after a leave. Other messages need no query.
+/// </remarks>
+internal sealed class ConversationNotices(string room, RoomOwnerSetup setup, JournalStore store)
+{
+    /// <summary>
+    /// For each user who left since the last message, the room's newest event at that time. The node that handled the
+    /// leave may still be writing its row.
+    /// </summary>
+    private readonly Dictionary<string, long> _leftAt = new(StringComparer.Ordinal);
+    private bool _mayBeHidden = true;
+
+    /// <summary>Creates an instance; null for a room that is not a direct conversation.</summary>
+    public static ConversationNotices? Of(string room, RoomOwnerSetup setup, JournalStore store) =>
+        RoomKey.KindOf(room) == RoomKind.Direct ? new(room, setup, store) : null;
+
+    /// <summary>
+    /// Called after the room has decided on a command. <paramref name="head"/> is the room's newest event.
+    /// </summary>
+    public void Decided(RoomCommand command, long head)
+    {
+        if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
+            _leftAt[command.User] = head;
+        else if (command is JoinCommand && _leftAt.Remove(command.User))
+            _mayBeHidden = true; // A join through a 0.2.1 node leaves it hidden.
+    }
+
+    public void Committed(StoredEvent stored, long seq)
+    {
+        // Without a command id, a message has made its author a member. After a join command, the node that handled it
+        // notifies the user.
+        if (stored.Event is CreatedEvent or JoinedEvent && stored.Command == default)
+            setup.Notice(stored.Event.User);
+        switch (stored.Event)
+        {
+            case CreatedEvent:
+                _leftAt.Clear();
+                _mayBeHidden = false;
+                break;
+            case BlockedEvent blocked: // The other user's invitations disappear from the list, or reappear.
+                setup.Notice(blocked.User);
+                break;
+            case SaidEvent when _mayBeHidden || _leftAt.Count > 0:
+                var left = _leftAt.Where(leave => leave.Value < seq).Select(leave => leave.Key).ToList();
+                foreach (var user in left)
+                    _leftAt.Remove(user);
+                _mayBeHidden = false;
+                _ = UnhideAsync(seq, left);
+                break;
+        }
+    }
+
+    /// <summary>
+    /// Unhides the conversation and notifies its users. It runs outside the actor, so it uses only immutable state.
+    /// </summary>
+    private async Task UnhideAsync(long seq, List<string> left)
+    {
+        var conversations = setup.Journal.Conversations;
+        IReadOnlyList<string> hiders = RoomKey.PeopleOf(room);
+        try
+        {
+            hiders = await conversations.HidersAsync(room, seq).ConfigureAwait(false);
+            // The new message alone makes lists show the conversation, but only until the retention deletes it.
+            foreach (var user in hiders)
+                await store
+                    .WriteAsync(new StatementWork(conversations.Show(room, user, seq), CancellationToken.None))
+                    .ConfigureAwait(false);
+        }
+        catch (Exception cause) when (StoreErrors.IsOfTheStore(cause))
+        {
+            // Both users may then be notified. A needless notification does no harm.
+        }
+        foreach (var user in hiders.Union(left))
+            setup.Notice(user);
+    }
+}

@@ -1,0 +1,261 @@
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
+using Akka.Actor;
+using Akka.Event;
+using Akka.Persistence;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// The base class of a room's actor. It persists the events that <see cref="RoomMemory"/> decides on, together with the
+/// rows of other tables that change with them.
+/// </summary>
+internal abstract class RoomActor : EntityActor
+{
+    private readonly RoomOwnerSetup _setup;
+    private readonly RoomJournal _journal;
+    private readonly RoomMemory _memory;
+    private readonly ConversationNotices? _conversation;
+    private MessageLookups? _lookups;
+    private int _committedMembers;
+    private long _retentionAppliedAt;
+
+    /// <param name="room">The room's key.</param>
+    /// <param name="setup">The dependencies that all rooms on this node share.</param>
+    /// <param name="rules">The rules for this kind of room, in their initial state.</param>
+    protected RoomActor(string room, RoomOwnerSetup setup, IRoomRules rules)
+        : this(room, setup, new RoomMemory(rules)) { }
+
+    private RoomActor(string room, RoomOwnerSetup setup, RoomMemory memory)
+        : base(room, RoomJournal.IdOf(room), setup.Entities, memory)
+    {
+        _setup = setup;
+        _journal = setup.Journal;
+        _memory = memory;
+        _conversation = ConversationNotices.Of(room, setup, JournalStore.Of(Context.System));
+    }
+
+    protected sealed override string Description => RoomKey.Describe(Key, asBeginning: true);
+
+    protected sealed override int Count => _committedMembers;
+
+    protected override void Serve(object message, IActorRef sender)
+    {
+        switch (message)
+        {
+            case RoomCall call when MessageLookups.IsNeeded(call.Command):
+                LookUp(call, sender);
+                break;
+            case RoomCall call:
+                Execute(call, sender);
+                break;
+            case MessageLookups.Found found:
+                Execute(found);
+                break;
+            case RoomQuery query when Admit(query, sender):
+                var status = _memory.Standing(query.User, query.WithState, query.Part);
+                ReplyAfterConfirmation(sender, new EntityAnswer(query.Number, status));
+                break;
+            case RoomTyping typing when _memory.MayType(typing.User):
+                Outbox.Broadcast(typing);
+                break;
+            case SnapshotSaved(var seq) when IsRetentionDue(seq):
+                ApplyRetention(seq);
+                break;
+            case DeletableEvents { UpTo: > 0 } deletable:
+                // No reply is requested, because it could become a dead letter.
+                Journal.Tell(new DeleteMessagesTo(PersistenceId, deletable.UpTo, ActorRefs.Nobody));
+                break;
+            default:
+                base.Serve(message, sender);
+                break;
+        }
+    }
+
+    protected override void OnRecovered()
+    {
+        _committedMembers = _memory.Members;
+        _retentionAppliedAt = SnapshotSeq;
+
+        // Most rooms save their snapshot when they stop, so the row limit is applied at the next start. The age limit
+        // is left to RoomExpiry, which saves a query here.
+        if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows)
+            ApplyRetention(SnapshotSeq);
+    }
+
+    protected sealed override void OnCommitted(JournalEvent stored, long seq)
+    {
+        var committed = (StoredEvent)stored;
+        _committedMembers = committed.Members!.Value;
+        foreach (var change in committed.Changes)
+        {
+            if (change.User.Length > 0 && change.User != committed.Event.User)
+                _setup.Notice(change.User);
+            foreach (var user in change.Affected ?? [])
+                _setup.Notice(user);
+        }
+
+        _conversation?.Committed(committed, seq);
+        if (committed.Dropped.Count > 0)
+            _ = _journal.Files.DropAsync(committed.Dropped);
+        _lookups?.ReadNext(seq);
+    }
+
+    protected sealed override void OnRejecting(EntityFailure reason)
+    {
+        while (_lookups is not null && _lookups.TryTake(out var next))
+            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, reason));
+    }
+
+    /// <summary>Executes a command that the room issues itself. It has no caller and no reply.</summary>
+    protected void Act(RoomCommand command, StoredEvent? message = null)
+    {
+        if (IsServing() && _memory.Act(command, NowUnixMs) is { } stored)
+            Write(WithRows(stored, _memory.Head, message));
+    }
+
+    /// <summary>
+    /// Like <see cref="Act"/>, after the message has been looked up. The command is dropped if the lookup fails or its
+    /// queue is full.
+    /// </summary>
+    protected void ActOnMessage(ChangeCommand change)
+    {
+        if (_lookups?.Has(change) != true)
+            LookUp(new RoomCall(Key, 0, change, default, EntityCall.Unordered), ActorRefs.Nobody);
+    }
+
+    /// <summary>Lets a subclass add in-memory state to a command after its lookup.</summary>
+    protected virtual RoomCommand WithMemory(RoomCommand found) => found;
+
+    private void LookUp(RoomCall call, IActorRef caller)
+    {
+        _lookups ??= new MessageLookups(Key, _journal, Self);
+        if (_lookups.TryAdd(call, caller))
+        {
+            _lookups.ReadNext(LastSequenceNr);
+            return;
+        }
+
+        var text = $"{Description} has {MessageLookups.WaitingMax} pending changes of messages. Retry later.";
+        Outbox.Answer(caller, EntityAnswer.Failed(call.Number, new EntityFailure(HostFailure.Busy, text)));
+    }
+
+    private void Execute(MessageLookups.Found found)
+    {
+        if (_lookups is null || !_lookups.TryTake(out var next))
+            return;
+        if (found.Cause is { } cause)
+        {
+            Outbox.Answer(next.Caller, EntityAnswer.Failed(next.Call.Number, EntityFailure.OfStore(cause)));
+        }
+        else
+        {
+            var command = WithMemory(found.Command);
+            if (next.Caller.IsNobody())
+                Act(command, found.Message);
+            else
+                Execute(next.Call with { Command = command }, next.Caller, found.Message);
+            _lookups.DecidedAt = _memory.Head;
+        }
+
+        _lookups.ReadNext(LastSequenceNr);
+    }
+
+    /// <param name="call">The call with the command.</param>
+    /// <param name="caller">The recipient of the reply.</param>
+    /// <param name="message">The stored message that the command changes; null for other commands.</param>
+    private void Execute(RoomCall call, IActorRef caller, StoredEvent? message = null)
+    {
+        if (!Admit(call, caller))
+            return;
+        var turn = _memory.Take(call.Command, call.Id, call.After, NowUnixMs);
+        _conversation?.Decided(call.Command, _memory.Head);
+        var reply = new EntityAnswer(call.Number, turn.Reply, turn.Failure);
+        if (turn.Stored is { } stored)
+        {
+            if (turn.Several is null)
+                Write(WithRows(stored, _memory.Head, message));
+            else
+                foreach (var each in turn.Several)
+                    Write(WithRows(each, _memory.Head, message: null));
+            ReplyAfterCommit(
+                caller,
+                reply,
+                writesText: stored.Changes.Count > 0 || stored.Event is ManagedEvent or DataSetEvent or BlockedEvent
+            );
+        }
+        else if (turn.IsSure)
+        {
+            ReplyAfterCommit(caller, reply);
+        }
+        else
+        {
+            ReplyAfterConfirmation(caller, reply, call);
+        }
+    }
+
+    /// <summary>Adds the statements that must be committed with an event.</summary>
+    private StoredEvent WithRows(StoredEvent stored, long seq, StoredEvent? message)
+    {
+        stored = WithRoomRows(stored, seq, message);
+        return _journal.Drafts.With(Key, stored.Event, seq, message?.Event) is { } draft
+            ? stored with
+            {
+                Beside = [.. stored.Beside, draft],
+            }
+            : stored;
+    }
+
+    /// <summary>
+    /// Adds the statements for messages, files and memberships. A changed message's own row is rewritten, so that
+    /// history pages and later backups do not contain its previous text.
+    /// </summary>
+    private StoredEvent WithRoomRows(StoredEvent stored, long seq, StoredEvent? message)
+    {
+        if (stored.Event is ChangedEvent changed && message is { Event: SaidEvent original })
+        {
+            var rewritten = message with
+            {
+                Event = changed.Apply(original, seq),
+                Mark = changed.RemovesText ? 0 : message.Mark,
+            };
+            var rewrite = _journal.Rows.Rewrite(Key, changed.Of, rewritten);
+            return changed is DeletedEvent && original.Files.Count > 0
+                ? stored with
+                {
+                    Beside = [rewrite, _journal.Files.Delete(Key, changed.Of)],
+                    Dropped = original.Files,
+                }
+                : stored with
+                {
+                    Beside = [rewrite],
+                };
+        }
+
+        var rows = _journal.Rows.With(Key, stored, seq);
+        if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
+            return stored with { Beside = [_journal.Files.Say(Key, seq, files), .. rows] };
+        return rows.Count > 0 ? stored with { Beside = rows } : stored;
+    }
+
+    /// <summary>The retention runs at most once for each <see cref="SnapshotRule.TailMax"/> events.</summary>
+    private bool IsRetentionDue(long snapshot) =>
+        snapshot / SnapshotRule.TailMax > _retentionAppliedAt / SnapshotRule.TailMax;
+
+    /// <summary>
+    /// Looks for events that a saved snapshot covers and the retention no longer keeps. After a failure, a later
+    /// snapshot tries again.
+    /// </summary>
+    private void ApplyRetention(long snapshot)
+    {
+        _retentionAppliedAt = snapshot;
+        if (!_setup.Retention.IsSet)
+            return;
+        _journal
+            .RetiredAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
+            .PipeTo(Self, Self, upTo => new DeletableEvents(upTo), _ => new DeletableEvents(0));
+    }
+
+    /// <summary>The events up to this sequence number may be deleted; 0 for none.</summary>
+    private sealed record DeletableEvents(long UpTo) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
+}

@@ -1,0 +1,17 @@
+namespace ActorCluster.ChatRooms;
+
+/// <summary>A user's role in a room, from the fewest rights to the most.</summary>
+public enum RoomRole
+{
+    /// <summary>May read and post messages.</summary>
+    Guest,
+
+    /// <summary>May also invite other users.</summary>
+    Member,
+
+    /// <summary>May also remove and ban users, delete others' messages, and set the title and topic.</summary>
+    Moderator,
+
+    /// <summary>May do everything.</summary>
+    Owner,
+}

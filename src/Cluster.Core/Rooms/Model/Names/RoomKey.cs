@@ -1,0 +1,50 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Builds and parses room keys. All kinds of room share one key space: a public room's key is its name, and other keys
+/// begin with a control character, which no name may contain.
+/// </summary>
+internal static class RoomKey
+{
+    /// <summary>Separates the two users in the key of a conversation.</summary>
+    public const char Between = '\u0001';
+
+    public static RoomKind KindOf(string key) => RoomTraits.Of(key).Kind;
+
+    public static string Private(string id) => RoomTraits.Of(RoomKind.Private).KeyOf(id);
+
+    /// <summary>Returns the key of the conversation between two users. Their order does not matter.</summary>
+    public static string Direct(string one, string other) =>
+        DirectOf(string.CompareOrdinal(one, other) <= 0 ? $"{one}{Between}{other}" : $"{other}{Between}{one}");
+
+    /// <summary>Returns the key of a conversation from the result of <see cref="NameOf"/>.</summary>
+    public static string DirectOf(string name) => RoomTraits.Of(RoomKind.Direct).KeyOf(name);
+
+    /// <summary>Returns a key without its prefix character.</summary>
+    public static string NameOf(string key) => KindOf(key) == RoomKind.Public ? key : key[1..];
+
+    /// <summary>Returns both users of a conversation, or the single user of a note to oneself.</summary>
+    public static IReadOnlyList<string> PeopleOf(string directKey) =>
+        [.. directKey[1..].Split(Between).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Returns whether a room is a conversation, and the user is one of its two users.</summary>
+    public static bool IsConversationOf(string key, string user) =>
+        KindOf(key) == RoomKind.Direct && PeopleOf(key).Contains(user);
+
+    /// <summary>Returns the other user of a conversation, or the same user for a note to oneself.</summary>
+    public static string OtherOf(string directKey, string user) =>
+        PeopleOf(directKey).FirstOrDefault(one => one != user) ?? user;
+
+    /// <summary>
+    /// Returns a room's name for error messages, such as "room lobby" or "conference standup". With
+    /// <paramref name="asBeginning"/> it is capitalized.
+    /// </summary>
+    public static string Describe(string key, bool asBeginning = false)
+    {
+        var traits = RoomTraits.Of(key);
+        var words = traits.HasPublicName ? $"{traits.Noun} {NameOf(key)}" : $"this {traits.Noun}";
+        return asBeginning ? char.ToUpperInvariant(words[0]) + words[1..] : words;
+    }
+}

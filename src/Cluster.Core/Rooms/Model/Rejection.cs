@@ -1,0 +1,69 @@
+namespace ActorCluster.Rooms;
+
+/// <summary>The reason why a request was rejected.</summary>
+/// <param name="Code">An error code of docs/client-protocol.md.</param>
+/// <param name="Message">The cause and the fix, in human-readable form.</param>
+internal sealed record Rejection(string Code, string Message)
+{
+    public const string BadCommand = "BadCommand";
+
+    /// <summary>
+    /// The argument that is wrong, as the in-process API names it; null if the request was well formed.
+    /// </summary>
+    public string? Parameter { get; init; }
+
+    /// <summary>Whether that argument is a number or an enumeration value outside its range.</summary>
+    public bool IsOutOfRange { get; init; }
+
+    /// <summary>The same request may succeed after this many milliseconds; null if it is final.</summary>
+    public int? RetryAfterMs { get; init; }
+
+    /// <inheritdoc cref="ChatRooms.RoomReply.Starts" />
+    public DateTimeOffset? Starts { get; init; }
+
+    public static Rejection Invalid(string parameter, string message) =>
+        new(BadCommand, message) { Parameter = parameter };
+
+    public static Rejection OutOfRange(string parameter, string message) =>
+        Invalid(parameter, message) with
+        {
+            IsOutOfRange = true,
+        };
+
+    /// <summary>
+    /// Validates a title, topic or status; null if it is valid. Control characters are rejected, because databases do
+    /// not accept all of them.
+    /// </summary>
+    public static Rejection? UnlessLine(string text, string parameter)
+    {
+        if (UnlessText(text, parameter) is { } invalid)
+            return invalid;
+        return ChatNames.IsLine(text)
+            ? null
+            : Invalid(parameter, $"The {parameter} has a control character; give one without.");
+    }
+
+    /// <summary>
+    /// Validates the cursor of a page; null if it is valid. PostgreSQL does not accept U+0000 in a text.
+    /// </summary>
+    public static Rejection? UnlessCursor(string cursor, string parameter)
+    {
+        if (UnlessText(cursor, parameter) is { } invalid)
+            return invalid;
+        return cursor.Contains('\0', StringComparison.Ordinal)
+            ? Invalid(parameter, $"{parameter} has U+0000; give what the last page ended with.")
+            : null;
+    }
+
+    /// <summary>Validates a message's text; null if it is valid. The room checks its length.</summary>
+    public static Rejection? UnlessText(string text, string parameter)
+    {
+        ArgumentNullException.ThrowIfNull(text, parameter);
+        return ChatNames.HasHalfPair(text)
+            ? Invalid(
+                parameter,
+                $"The {parameter} has half a surrogate pair, which is no character; split text only between characters."
+            )
+            : null;
+    }
+}

@@ -1,0 +1,70 @@
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>A request to change a room. Each command has a file with its event and its codec.</summary>
+internal abstract record RoomCommand(string User)
+{
+    private const uint FnvOffsetBasis = 2166136261;
+    private const uint FnvPrime = 16777619;
+
+    /// <summary>Whether the user is an administrator of the room, and may do everything that an owner may.</summary>
+    public bool IsAdmin { get; init; }
+
+    /// <summary>
+    /// A hash of the command's content, which distinguishes a retry from another command with the same id. It is never
+    /// 0, and the same in every release.
+    /// </summary>
+    public abstract uint Mark { get; }
+
+    /// <summary>
+    /// Replaces <see cref="Mark"/> if the caller sent different content, such as a text that a filter has rewritten
+    /// since; 0 for none.
+    /// </summary>
+    public uint MarkAsSent { get; init; }
+
+    /// <summary>
+    /// Whether the command's id comes from an idempotency key that the caller chose, and may reuse. A connection
+    /// numbers its commands instead.
+    /// </summary>
+    public bool HasKey { get; init; }
+
+    /// <summary>The fingerprint that the room stores for the command.</summary>
+    public uint Fingerprint => MarkAsSent == 0 ? Mark : MarkAsSent;
+
+    /// <summary>
+    /// The capability that all members must announce because of the fields that the command uses; null for none.
+    /// </summary>
+    public virtual string? Capability => null;
+
+    /// <summary>
+    /// The total length of the command's texts except the user's name, which bounds its size on the wire.
+    /// </summary>
+    public virtual int TextLength => 0;
+
+    /// <summary>
+    /// The effects that the application's policy must allow, in any state of the room. The default ensures that a new
+    /// command is not exempt.
+    /// </summary>
+    public virtual RoomEffects Effects => RoomEffects.Moderate;
+
+    /// <summary>
+    /// Checks what can be checked without the room's state. Returns null if the command is valid for this kind of room.
+    /// </summary>
+    public virtual Rejection? Validate(RoomKind kind) => null;
+
+    /// <summary>
+    /// Computes an FNV-1a hash of the parts. The result is stored, so the calculation must not change.
+    /// </summary>
+    private protected static uint MarkOf(string kind, string text = "", string whom = "", long number = 0)
+    {
+        var hash = FnvOffsetBasis;
+        foreach (var part in (ReadOnlySpan<string>)[kind, text, whom])
+        {
+            foreach (var character in part)
+                hash = (hash ^ character) * FnvPrime;
+            hash = (hash ^ uint.MaxValue) * FnvPrime; // Separates the parts.
+        }
+        return ((hash ^ (uint)number) * FnvPrime) | 1;
+    }
+}

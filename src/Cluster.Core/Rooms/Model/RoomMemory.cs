@@ -1,0 +1,271 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The outcome of a call to a room.</summary>
+/// <param name="Stored">The event, which must be committed before the reply is sent; null for none.</param>
+/// <param name="Reply">The reply; null if there is a failure.</param>
+/// <param name="Failure">The reason why there is no reply; otherwise null.</param>
+/// <param name="IsSure">
+/// Whether the reply is valid even if another node has taken the room over, so that the journal need not confirm it.
+/// </param>
+internal readonly record struct RoomTurn(
+    StoredEvent? Stored,
+    RoomReply? Reply,
+    EntityFailure? Failure = null,
+    bool IsSure = false
+)
+{
+    /// <summary>All events of a decision that has several, in order; otherwise null.</summary>
+    public IReadOnlyList<StoredEvent>? Several { get; init; }
+}
+
+/// <summary>
+/// The in-memory state of a room's actor: the room's rules, the commands that it has executed, and its newest sequence
+/// number. It depends on no actor, clock or database.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. It runs ahead of the journal, so the actor must not send a reply until the events up to the
+/// <see cref="Head"/> of that decision are committed.
+/// </remarks>
+/// <param name="rules">The room's rules, in their initial state.</param>
+internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
+{
+    private readonly IRoomRules _room = rules;
+    private readonly CommandWindow _window = new();
+    private long _messageCount;
+    private long _headAt;
+
+    /// <summary>The sequence number of the newest event.</summary>
+    public long Head { get; private set; }
+
+    /// <summary>The number of members.</summary>
+    public int Members => _room.Members;
+
+    /// <inheritdoc />
+    public int Size => Members + _window.Count;
+
+    /// <summary>Decides on a command, and applies its events.</summary>
+    public RoomTurn Take(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    {
+        var turn = Decide(command, id, after, nowUnixMs);
+        if (command is not JoinCommand || turn.Reply is not { Refusal: RoomRefusal.None } joined)
+            return turn;
+        var firstReadable = _room.ReadsFrom(command.User);
+        return firstReadable > 1 ? turn with { Reply = joined with { ReadsFrom = firstReadable } } : turn;
+    }
+
+    public bool IsEarly(CommandId id, long after) => _window.IsEarly(id, after);
+
+    void IEntityMemory.Replay(object stored, long seq) =>
+        Replay(stored as StoredEvent ?? throw JournalEvent.Unknown(stored), seq);
+
+    bool IEntityMemory.TryRestore(object snapshot, long seq)
+    {
+        Restore(snapshot as RoomSnapshot ?? throw JournalEvent.Unknown(snapshot), seq);
+        return true;
+    }
+
+    IReplacesOlder IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
+
+    private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    {
+        var isOvertaken = false;
+        switch (_window.Find(id, out var executed))
+        {
+            case CommandKnowledge.Retry when after != EntityCall.Unordered && !IsRetry(command, executed):
+                return new RoomTurn(
+                    null,
+                    null,
+                    new EntityFailure(HostFailure.IdUsed, DescribeReusedId(command, executed)),
+                    IsSure: true
+                );
+            case CommandKnowledge.Retry:
+                return ReplyToRetry(command, executed);
+            case CommandKnowledge.TooOld:
+                return TooOld(id);
+            case CommandKnowledge.Overtaken:
+                isOvertaken = after != EntityCall.Unordered;
+                break;
+        }
+        if (IsEarly(id, after))
+            return OutOfOrder(id, after);
+
+        var decision = command is FilteredCommand ? RoomRefusal.Filtered : _room.Decide(command, nowUnixMs);
+        if (decision.Event is not { } roomEvent)
+        {
+            _window.NoteHandled(id);
+            return new RoomTurn(null, WithoutEffect(decision), IsSure: decision.Refusal == RoomRefusal.TextTooLong);
+        }
+        if (isOvertaken)
+            return TooOld(id);
+        if (decision.Refusal != RoomRefusal.None)
+        {
+            _window.NoteHandled(id);
+            return new RoomTurn(Record(roomEvent, default, 0, nowUnixMs), WithoutEffect(decision));
+        }
+        return RecordAccepted(decision, roomEvent, id, command.Fingerprint, nowUnixMs);
+    }
+
+    private RoomTurn ReplyToRetry(RoomCommand command, ExecutedCommand executed)
+    {
+        var reply = new RoomReply(RoomRefusal.None, executed.Seq, executed.Count);
+        // The reply to a join opens the room's stream, so the journal must confirm that the user is still a member.
+        return command is JoinCommand or CreateCommand
+            ? new RoomTurn(null, reply with { Since = _room.JoinedSeq(command.User) })
+            : new RoomTurn(null, reply, IsSure: true);
+    }
+
+    /// <summary>
+    /// Applies the events of an accepted command. Only the decision's main event carries the command's id.
+    /// </summary>
+    private RoomTurn RecordAccepted(
+        RoomDecision decision,
+        RoomEvent roomEvent,
+        CommandId id,
+        uint fingerprint,
+        long nowUnixMs
+    )
+    {
+        if (decision is { First: null, Then: null or [] })
+            return new RoomTurn(
+                Record(roomEvent, id, fingerprint, nowUnixMs),
+                new RoomReply(RoomRefusal.None, Head, Members)
+            );
+
+        List<StoredEvent> all = decision.First is { } first ? [Record(first, default, 0, nowUnixMs)] : [];
+        var stored = Record(roomEvent, id, fingerprint, nowUnixMs);
+        var seq = Head;
+        all.AddRange([stored, .. (decision.Then ?? []).Select(later => Record(later, default, 0, nowUnixMs))]);
+        return new RoomTurn(stored, new RoomReply(RoomRefusal.None, seq, Members) { Head = Head }) { Several = all };
+    }
+
+    /// <summary>
+    /// Returns whether a command is a retry of the executed one with the same id. Without a stored fingerprint, the two
+    /// cannot be compared. A connection never reuses a number, so its message then counts as a retry, while a command
+    /// with an idempotency key does not. The classic engine stored no fingerprints of joins and leaves; those count as
+    /// retries if their effect still holds.
+    /// </summary>
+    private bool IsRetry(RoomCommand command, ExecutedCommand executed)
+    {
+        if (executed.Mark != 0)
+            return executed.Mark == command.Fingerprint;
+        if (command.HasKey)
+            return false;
+        return command switch
+        {
+            SayCommand or FilteredCommand => true,
+            CreateCommand or JoinCommand => _room.JoinedSeq(command.User) == executed.Seq,
+            LeaveCommand => _room.JoinedSeq(command.User) == 0,
+            _ => false,
+        };
+    }
+
+    private static string DescribeReusedId(RoomCommand command, ExecutedCommand executed)
+    {
+        if (!command.HasKey)
+            return $"Command {executed.Sequence} was another one. This client shares its token with a second one; "
+                + "reconnect without the token.";
+        if (executed.Mark != 0)
+            return "This idempotency key was used for another request. Give each request a key of its own.";
+        return $"This idempotency key was used for item {executed.Seq}, which has been edited or deleted since. "
+            + "A new request needs a new key.";
+    }
+
+    private RoomReply WithoutEffect(RoomDecision decision) =>
+        new(decision.Refusal, decision.KnownSeq, Members)
+        {
+            Head = Head,
+            Starts = decision.Starts,
+            Remark =
+                decision.IsHostAway ? ReplyRemark.HostAway
+                : decision.KnownSeq > 0 ? ReplyRemark.AlreadyIn
+                : ReplyRemark.None,
+        };
+
+    /// <inheritdoc cref="IRoomRules.MayType" />
+    public bool MayType(string user) => _room.MayType(user);
+
+    /// <summary>
+    /// Decides on a command that the room issues itself, and applies its event. Returns null if there is no event.
+    /// </summary>
+    public StoredEvent? Act(RoomCommand command, long nowUnixMs) =>
+        _room.Decide(command, nowUnixMs).Event is { } roomEvent ? Record(roomEvent, default, 0, nowUnixMs) : null;
+
+    /// <summary>Returns a user's membership status.</summary>
+    public MembershipStatus Standing(string user, bool withState = false, StatePart part = default) =>
+        new(_room.JoinedSeq(user), Head, Members, withState ? _room.StateFor(user, part) : null)
+        {
+            ReadsFrom = _room.ReadsFrom(user),
+            IsClosed = _room.IsClosed,
+            ReadsAfterEnd = _room.ReadsAfterEnd(user),
+            HeadAt = _headAt,
+        };
+
+    /// <summary>Applies an event from the journal.</summary>
+    /// <exception cref="InvalidDataException">Earlier events are missing.</exception>
+    public void Replay(StoredEvent stored, long seq)
+    {
+        if (seq != Head + 1)
+            throw new InvalidDataException($"Event {Head + 1} is missing, {seq} follows.");
+        Apply(stored.Event, seq, stored.Command, stored.Mark, stored.AtUnixMs);
+        _messageCount = stored.Messages ?? _messageCount;
+    }
+
+    /// <summary>Returns a snapshot as of <see cref="Head"/>.</summary>
+    public RoomSnapshot Save(long nowUnixMs)
+    {
+        _window.Expire(nowUnixMs);
+        return _room.Save(_window.Save()) with { Messages = _messageCount };
+    }
+
+    /// <summary>Loads a snapshot into an empty memory.</summary>
+    public void Restore(RoomSnapshot snapshot, long seq)
+    {
+        _room.Restore(snapshot);
+        _window.Restore(snapshot.Clients);
+        Head = seq;
+        _messageCount = snapshot.Messages;
+    }
+
+    private StoredEvent Record(RoomEvent roomEvent, CommandId id, uint fingerprint, long nowUnixMs)
+    {
+        var changes = Apply(roomEvent, Head + 1, id, fingerprint, nowUnixMs);
+        return new StoredEvent(roomEvent, nowUnixMs, id, Members)
+        {
+            Messages = _messageCount,
+            Mark = fingerprint,
+            Changes = changes,
+        };
+    }
+
+    private IReadOnlyList<MemberChange> Apply(
+        RoomEvent roomEvent,
+        long seq,
+        CommandId id,
+        uint fingerprint,
+        long atUnixMs
+    )
+    {
+        var changes = _room.Apply(roomEvent, seq);
+        Head = seq;
+        _headAt = atUnixMs;
+        if (roomEvent is SaidEvent)
+            _messageCount++;
+        else if (roomEvent is ChangedEvent { RemovesText: true } changed)
+            _window.Unmark(changed.Of);
+        if (id != default)
+            _window.NoteExecuted(id, seq, Members, atUnixMs, fingerprint);
+        return changes;
+    }
+
+    private static RoomTurn TooOld(CommandId id) => new(null, null, CommandWindow.TooOld(id));
+
+    private static RoomTurn OutOfOrder(CommandId id, long after)
+    {
+        var text = $"The room has not handled command {after}, which comes before {id.Sequence}. Retry both in order.";
+        return new RoomTurn(null, null, new EntityFailure(HostFailure.OutOfOrder, text));
+    }
+}

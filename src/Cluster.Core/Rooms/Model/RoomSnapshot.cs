@@ -1,0 +1,23 @@
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The snapshot of a room.</summary>
+/// <param name="CreatedBy">The user who created the room; null if it does not exist yet.</param>
+/// <param name="Members">The members, in the order of their joins.</param>
+/// <param name="Clients">The commands whose retries are recognized, by client, the longest idle client first.</param>
+/// <param name="State">The state that is specific to this kind of room; null for none.</param>
+internal sealed record RoomSnapshot(
+    string? CreatedBy,
+    IReadOnlyList<RoomMember> Members,
+    IReadOnlyList<ClientCommands> Clients,
+    IRoomState? State = null
+) : IWire, IReplacesOlder
+{
+    /// <summary>The further state of a chat room, such as its bans and invitations.</summary>
+    public RoomCharter Charter { get; init; } = RoomCharter.None;
+
+    /// <inheritdoc cref="StoredEvent.Messages" />
+    public long Messages { get; init; }
+}

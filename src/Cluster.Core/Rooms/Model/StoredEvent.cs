@@ -1,0 +1,34 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>A room event as its row of the journal stores it. The sequence number is a column of that row.</summary>
+/// <param name="Event">The event.</param>
+/// <param name="AtUnixMs">When the room's actor decided on the event.</param>
+/// <param name="Command">
+/// The id of the command that caused the event, by which a retry is recognized; the default value for none.
+/// </param>
+/// <param name="Members">The number of members after the event; null in rows of the classic engine.</param>
+internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Command, int? Members) : JournalEvent
+{
+    /// <summary>
+    /// The number of messages up to this event, from which unread counts are computed; null in rows that do not record
+    /// it.
+    /// </summary>
+    public long? Messages { get; init; }
+
+    /// <summary>
+    /// The <see cref="RoomCommand.Fingerprint"/> of the command; 0 if there is none, or it was removed.
+    /// </summary>
+    public uint Mark { get; init; }
+
+    /// <summary>The changes that the event makes to users' lists of rooms. They are not serialized.</summary>
+    public IReadOnlyList<MemberChange> Changes { get; init; } = [];
+
+    /// <summary>
+    /// The files that the event deletes, whose contents are removed after the commit. They are not serialized.
+    /// </summary>
+    public IReadOnlyList<RoomFile> Dropped { get; init; } = [];
+
+    public override RoomItem ToItem(long seq) => new(seq, Event, AtUnixMs) { MembersAfter = Members };
+}

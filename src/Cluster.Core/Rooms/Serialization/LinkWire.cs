@@ -1,0 +1,358 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
+/// </summary>
+/// <remarks>
+/// The released format has fields of rooms in its envelopes, so this class cannot move to the layer of entities. The
+/// format also has its own names: <c>RoomMail</c> is a batch, <c>RoomNews</c> holds events, <c>RoomQuestion</c> is a
+/// query, <c>RoomListen</c> a subscription, and a "standing" a membership status.
+/// </remarks>
+internal static class LinkWire
+{
+    public static IReadOnlyList<WireType> Types { get; } =
+    [
+        WireType.Of<RoomCall, Wire.RoomCall>("room.call.v1", Wire.RoomCall.Parser, ToWire, From),
+        WireType.Of<EntityCallBundle, Wire.RoomCallBundle>("room.calls.v1", Wire.RoomCallBundle.Parser, ToWire, From),
+        WireType.Of<RoomQuery, Wire.RoomQuestion>("room.question.v1", Wire.RoomQuestion.Parser, ToWire, From),
+        WireType.Of<EntitySubscribe, Wire.RoomListen>("room.listen.v1", Wire.RoomListen.Parser, ToWire, From),
+        WireType.Of<RoomTyping, Wire.RoomTyping>("room.typing.v1", Wire.RoomTyping.Parser, ToWire, From),
+        WireType.Of<DraftChanged, Wire.RoomDraft>("room.draft.v1", Wire.RoomDraft.Parser, ToWire, From),
+        WireType.Of<DraftWanted, Wire.RoomDraft>(
+            "room.draft-wanted.v1",
+            Wire.RoomDraft.Parser,
+            wanted => new() { Room = wanted.Key, Of = wanted.Of },
+            wire => new(wire.Room, wire.Of)
+        ),
+        WireType.Of<EntitySubscribed, Wire.RoomListening>("room.listening.v1", Wire.RoomListening.Parser, ToWire, From),
+        WireType.Of<EntityAnswers, Wire.RoomAnswers>("room.answers.v1", Wire.RoomAnswers.Parser, ToWire, From),
+        WireType.Of<EntityEvents, Wire.RoomNews>("room.news.v1", Wire.RoomNews.Parser, ToWire, From),
+        WireType.Of<EntityBatch, Wire.RoomMail>("room.mail.v1", Wire.RoomMail.Parser, ToWire, From),
+        WireType.Of<LocateEntity, Wire.RoomNamed>(
+            "room.locate.v1",
+            Wire.RoomNamed.Parser,
+            locate => new() { Room = locate.Key },
+            wire => new(wire.Room)
+        ),
+        WireType.Of<EntityLocated, Wire.RoomNamed>(
+            "room.here.v1",
+            Wire.RoomNamed.Parser,
+            located => new() { Room = located.Key },
+            wire => new(wire.Room)
+        ),
+    ];
+
+    private static Wire.RoomMail ToWire(EntityBatch batch)
+    {
+        var wire = new Wire.RoomMail { Number = batch.Number, Items = { Capacity = batch.Items.Count } };
+        foreach (var item in batch.Items)
+        {
+            wire.Items.Add(
+                item switch
+                {
+                    EntityEvents events => new Wire.RoomMail.Types.Item
+                    {
+                        News = (Wire.RoomNews)(events.Encoded ??= ToWire(events)),
+                    },
+                    EntityAnswers replies => new() { Answers = ToWire(replies) },
+                    EntityCall call => new() { Call = CallToWire(call) },
+                    JsonQuery query => new() { Query = JsonWire.ToWire(query) },
+                    EntityCallBundle calls => new() { Calls = ToWire(calls) },
+                    RoomQuery roomQuery => new() { Question = ToWire(roomQuery) },
+                    EntitySubscribe subscribe => new() { Listen = ToWire(subscribe) },
+                    EntitySubscribed subscribed => new() { Listening = ToWire(subscribed) },
+                    RoomTyping typing => new() { Typing = ToWire(typing) },
+                    DraftChanged draft => new() { Draft = ToWire(draft) },
+                    LocateEntity locate => new() { Locate = locate.Key },
+                    _ => new() { Gone = ((SubscriptionEnded)item).Key },
+                }
+            );
+        }
+        return wire;
+    }
+
+    /// <summary>Skips items of a newer release, which would also be dropped if they arrived alone.</summary>
+    private static EntityBatch From(Wire.RoomMail wire)
+    {
+        var items = new List<IWire>(wire.Items.Count);
+        foreach (var item in wire.Items)
+        {
+            try
+            {
+                if (From(item) is { } known)
+                    items.Add(known);
+            }
+            catch (InvalidDataException)
+            {
+                // A skipped call is retried. A gap in a room's events is read from the journal, which reports the
+                // cause.
+            }
+        }
+        return new EntityBatch(wire.Number, items);
+    }
+
+    private static IWire? From(Wire.RoomMail.Types.Item item) =>
+        item switch
+        {
+            { News: { } events } => From(events),
+            { Answers: { } replies } => From(replies),
+            { Call: { } call } => CallFrom(call),
+            { Query: { } query } => JsonWire.From(query),
+            { Calls: { } calls } => From(calls),
+            { Question: { } roomQuery } => From(roomQuery),
+            { Listen: { } subscribe } => From(subscribe),
+            { Listening: { } subscribed } => From(subscribed),
+            { Typing: { } typing } => From(typing),
+            { Draft: { } draft } => From(draft),
+            { HasGone: true } => new SubscriptionEnded(item.Gone),
+            { HasLocate: true } => new LocateEntity(item.Locate),
+            _ => null,
+        };
+
+    private static Wire.RoomCallBundle ToWire(EntityCallBundle bundle) =>
+        new() { Calls = { bundle.Calls.Select(CallToWire) } };
+
+    private static EntityCallBundle From(Wire.RoomCallBundle wire) => new([.. wire.Calls.Select(CallFrom)]);
+
+    private static Wire.RoomCall CallToWire(EntityCall call) =>
+        call is JsonCall json ? new() { Entity = JsonWire.ToWire(json) } : ToWire((RoomCall)call);
+
+    private static EntityCall CallFrom(Wire.RoomCall wire) =>
+        wire.Entity is { } json ? JsonWire.From(json) : From(wire);
+
+    private static Wire.RoomQuestion ToWire(RoomQuery roomQuery)
+    {
+        var wire = new Wire.RoomQuestion
+        {
+            Room = roomQuery.Key,
+            Number = roomQuery.Number,
+            User = roomQuery.User,
+            WithState = roomQuery.WithState,
+        };
+        wire.Own = roomQuery.Part.IsOwn;
+        if (roomQuery.Part.After is { } after)
+            wire.After = after;
+        return wire;
+    }
+
+    private static RoomQuery From(Wire.RoomQuestion wire) =>
+        new(wire.Room, wire.Number, wire.User, wire.WithState)
+        {
+            Part = new StatePart(wire.Own, wire.HasAfter ? wire.After : null),
+        };
+
+    private static Wire.RoomListen ToWire(EntitySubscribe subscribe) =>
+        new()
+        {
+            Room = subscribe.Key,
+            Stop = subscribe.Stop,
+            Attending = { subscribe.Attending },
+            Watching = { subscribe.Watching },
+        };
+
+    private static EntitySubscribe From(Wire.RoomListen wire) =>
+        new(wire.Room, wire.Stop) { Attending = wire.Attending, Watching = wire.Watching };
+
+    private static Wire.RoomTyping ToWire(RoomTyping typing) => new() { Room = typing.Key, User = typing.User };
+
+    private static RoomTyping From(Wire.RoomTyping wire) => new(wire.Room, wire.User);
+
+    private static Wire.RoomDraft ToWire(DraftChanged draft) =>
+        new()
+        {
+            Room = draft.Key,
+            Of = draft.Of,
+            Head = draft.Head,
+            Version = draft.Piece.Version,
+            Keep = draft.Piece.Keep,
+            Text = draft.Piece.Text,
+            Reminder = draft.IsReminder,
+        };
+
+    private static DraftChanged From(Wire.RoomDraft wire) =>
+        new(wire.Room, wire.Of, wire.Head, new Piece(wire.Version, wire.Keep, wire.Text))
+        {
+            IsReminder = wire.Reminder,
+        };
+
+    private static Wire.RoomListening ToWire(EntitySubscribed subscribed) =>
+        new()
+        {
+            Room = subscribed.Key,
+            Head = subscribed.Head,
+            Members = subscribed.Count,
+        };
+
+    private static EntitySubscribed From(Wire.RoomListening wire) => new(wire.Room, wire.Head, wire.Members);
+
+    private static Wire.RoomAnswers ToWire(EntityAnswers replies)
+    {
+        var wire = new Wire.RoomAnswers { Items = { Capacity = replies.Items.Count } };
+        for (var i = 0; i < replies.Items.Count; i++)
+            wire.Items.Add(ToWire(replies.Items[i]));
+        return wire;
+    }
+
+    private static EntityAnswers From(Wire.RoomAnswers wire)
+    {
+        var items = new EntityAnswer[wire.Items.Count];
+        for (var i = 0; i < items.Length; i++)
+            items[i] = From(wire.Items[i]);
+        return new EntityAnswers(items);
+    }
+
+    private static Wire.RoomCall ToWire(RoomCall call)
+    {
+        var codec = RoomCodecs.All.Of(call.Command);
+        var wire = codec.Write(call.Command);
+        wire.Kind = codec.Kind;
+        wire.Room = call.Key;
+        wire.Number = call.Number;
+        wire.User = call.Command.User;
+        wire.Admin = call.Command.IsAdmin;
+        wire.ClientHigh = ClientWire.High(call.Id.Client);
+        wire.ClientLow = ClientWire.Low(call.Id.Client);
+        wire.ClientSeq = call.Id.Sequence;
+        wire.After = call.After;
+        wire.Trace = call.Trace;
+        wire.Fingerprint = call.Command.MarkAsSent;
+        wire.HasKey = call.Command.HasKey;
+        return wire;
+    }
+
+    private static RoomCall From(Wire.RoomCall wire)
+    {
+        var command = RoomCodecs.All.OfCommand(wire.Kind).Read(wire);
+        var id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq);
+        if (wire.Admin || wire.Fingerprint != 0)
+            command = command with { IsAdmin = wire.Admin, MarkAsSent = wire.Fingerprint, HasKey = wire.HasKey };
+        return new RoomCall(wire.Room, wire.Number, command, id, wire.After) { Trace = wire.Trace };
+    }
+
+    private static Wire.RoomAnswers.Types.Item ToWire(EntityAnswer callReply) =>
+        callReply switch
+        {
+            { Result: RoomReply reply } => ToWire(callReply.Number, reply),
+            { Result: MembershipStatus status } => ToWire(callReply.Number, status),
+            { Result: JsonResult json } => new() { Number = callReply.Number, Entity = JsonWire.ToWire(json) },
+            _ => new()
+            {
+                Number = callReply.Number,
+                Failure = (int)callReply.Failure!.Kind + 1, // 0 means no failure.
+                Text = callReply.Failure.Text,
+            },
+        };
+
+    private static Wire.RoomAnswers.Types.Item ToWire(long number, MembershipStatus status)
+    {
+        var wire = new Wire.RoomAnswers.Types.Item
+        {
+            Number = number,
+            IsStanding = true,
+            Seq = status.JoinedSeq,
+            Head = status.Head,
+            Members = status.Members,
+            ReadsFrom = status.ReadsFrom == 1 ? 0 : status.ReadsFrom,
+            Closed = status.IsClosed,
+            HeadAt = status.HeadAt,
+            ReadsAfterEnd = status.ReadsAfterEnd,
+        };
+        var state = RoomWire.ToWire(status.State);
+        if (state is { Manifest: RoomWire.UnnamedState })
+            wire.Conference = state.Content;
+        else
+            wire.State = state;
+        return wire;
+    }
+
+    private static Wire.RoomAnswers.Types.Item ToWire(long number, RoomReply reply)
+    {
+        var wire = new Wire.RoomAnswers.Types.Item
+        {
+            Number = number,
+            Refusal = (int)reply.Refusal,
+            Seq = reply.Seq,
+            Members = reply.Members,
+        };
+        wire.Head = reply.Head == reply.Seq ? 0 : reply.Head;
+        wire.ReadsFrom = reply.ReadsFrom;
+        wire.Remark = (int)reply.Remark;
+        if (reply.Starts is { } starts)
+            wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
+        if (reply.Since != reply.Seq)
+            wire.Since = reply.Since;
+        return wire;
+    }
+
+    private static EntityAnswer From(Wire.RoomAnswers.Types.Item wire)
+    {
+        if (wire.Failure > 0)
+            return EntityAnswer.Failed(wire.Number, new EntityFailure((HostFailure)(wire.Failure - 1), wire.Text));
+        if (wire.Entity is { } json)
+            return new EntityAnswer(wire.Number, JsonWire.From(json));
+        return wire.IsStanding
+            ? new EntityAnswer(wire.Number, StatusFrom(wire))
+            : new EntityAnswer(wire.Number, ReplyFrom(wire));
+    }
+
+    private static MembershipStatus StatusFrom(Wire.RoomAnswers.Types.Item wire) =>
+        new(
+            wire.Seq,
+            wire.Head,
+            wire.Members,
+            RoomWire.StateFrom(wire.State, wire.HasConference ? wire.Conference : null)
+        )
+        {
+            ReadsFrom = wire.ReadsFrom == 0 ? 1 : wire.ReadsFrom,
+            IsClosed = wire.Closed,
+            HeadAt = wire.HeadAt,
+            ReadsAfterEnd = wire.ReadsAfterEnd,
+        };
+
+    private static RoomReply ReplyFrom(Wire.RoomAnswers.Types.Item wire) =>
+        new((RoomRefusal)wire.Refusal, wire.Seq, wire.Members)
+        {
+            Head = wire.Head == 0 ? wire.Seq : wire.Head,
+            Since = wire.HasSince ? wire.Since : wire.Seq,
+            ReadsFrom = wire.ReadsFrom,
+            Remark = (ReplyRemark)wire.Remark,
+            Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
+        };
+
+    private static Wire.RoomNews ToWire(EntityEvents events)
+    {
+        var wire = new Wire.RoomNews
+        {
+            Room = events.Key,
+            First = events.Items[0].Seq,
+            Items = { Capacity = events.Items.Count },
+        };
+        for (var i = 0; i < events.Items.Count; i++)
+            wire.Items.Add(ToWire(events.Items[i]));
+        return wire;
+    }
+
+    private static Wire.RoomNews.Types.Item ToWire(EntityItem item) =>
+        item is RoomItem { Event: var roomEvent, MembersAfter: var members }
+            ? new()
+            {
+                Manifest = RoomWire.ManifestOf(roomEvent),
+                Event = RoomWire.ToWire(roomEvent, item.AtUnixMs, members),
+            }
+            : new() { Entity = JsonWire.ToWire((JsonItem)item) };
+
+    private static EntityEvents From(Wire.RoomNews wire)
+    {
+        var items = new EntityItem[wire.Items.Count];
+        for (var i = 0; i < items.Length; i++)
+            items[i] = From(wire.Items[i], wire.First + i);
+        return new EntityEvents(wire.Room, items);
+    }
+
+    private static EntityItem From(Wire.RoomNews.Types.Item wire, long seq) =>
+        wire.Entity is { } json ? JsonWire.From(json, seq) : RoomWire.From(wire.Manifest, wire.Event).ToItem(seq);
+}

@@ -1,0 +1,47 @@
+using System.Data.Common;
+using System.Text;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Reads and writes the display name with which each user last signed in. Thread-safe.</summary>
+internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
+{
+    private const int CharactersMax = 100;
+
+    private readonly string _table = store.Table(RoomSchema.DisplayNames);
+
+    /// <summary>Reduces a name to one line of at most 100 characters.</summary>
+    public static string Clean(string name)
+    {
+        var line = name.EnumerateRunes()
+            .Select(rune => Rune.IsControl(rune) ? new Rune(' ') : rune)
+            .Take(CharactersMax);
+        return string.Concat(line).Trim();
+    }
+
+    /// <summary>Returns the display names of those users who have one.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<(string User, string Name)>> OfAsync(IEnumerable<string> users) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"SELECT user_name, display_name FROM {_table} WHERE {store.Sql.Among("user_name", "users")}",
+                ("users", store.Sql.List(users))
+            )
+            {
+                IsLookup = true,
+            },
+            row => (row.GetString(0), row.GetString(1))
+        );
+
+    public StoreStatement Set(string user, string name) =>
+        new(
+            $"""
+            INSERT INTO {_table}(user_name, display_name) VALUES(@user, @name)
+            ON CONFLICT (user_name) DO UPDATE SET display_name = excluded.display_name
+            WHERE {RoomSchema.DisplayNames}.display_name <> excluded.display_name
+            """,
+            ("user", user),
+            ("name", name)
+        );
+}

@@ -1,0 +1,160 @@
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>The SQL of <see cref="RoomExpiry"/>. Times are ticks, as the journal keeps them.</summary>
+internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
+{
+    private const int RoomsPerRead = 200;
+    private const int EventsPerRead = 1_000;
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+    private readonly string _snapshots = store.Table(JournalSchema.Snapshots);
+
+    /// <summary>Returns the current time by the database's clock.</summary>
+    public async Task<long> NowAsync()
+    {
+        var times = await reader
+            .ReadAsync(new($"SELECT {store.Sql.NowMs}"), row =>
+                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)).UtcTicks
+            )
+            .ConfigureAwait(false);
+        return times[0];
+    }
+
+    /// <summary>
+    /// Returns the next persistence ids, each with its oldest event that <see cref="Blank"/> has not replaced. The
+    /// query skips through the index, so long histories cost nothing extra.
+    /// </summary>
+    public Task<List<(string Id, long Seq, long Created)>> FirstOfEachAsync(string after) =>
+        reader.ReadAsync(
+            new(
+                $"""
+                WITH RECURSIVE ids(id, number) AS (
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
+                    UNION ALL
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
+                        FROM ids WHERE id IS NOT NULL AND number < {RoomsPerRead})
+                SELECT id, j.sequence_number, j.created
+                FROM ids LEFT JOIN {_journal} j ON j.ordering = (
+                    SELECT ordering FROM {_journal}
+                    WHERE persistence_id = id AND NOT (deleted AND manifest = '{RoomWire.Deleted}')
+                    ORDER BY sequence_number LIMIT 1)
+                WHERE id IS NOT NULL ORDER BY number
+                """,
+                ("after", after)
+            ),
+            row =>
+                row.IsDBNull(1)
+                    ? (row.GetString(0), 0, long.MaxValue)
+                    : (row.GetString(0), row.GetInt64(1), row.GetInt64(2))
+        );
+
+    /// <summary>
+    /// Returns a room's newest event, the last event up to which all have expired and were seen by the feed handlers,
+    /// and the number and time of its snapshot.
+    /// </summary>
+    public async Task<(long Head, long LastExpired, long SnapshotSeq, long SnapshotAt)> RangeAsync(
+        string id,
+        long oldest
+    )
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT coalesce((SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = @id), 0),
+                (SELECT sequence_number - 1 FROM {_journal}
+                    WHERE persistence_id = @id AND (created >= @oldest OR NOT ({RoomSchema.IsFed(store)}))
+                    ORDER BY sequence_number LIMIT 1),
+                coalesce(max(sequence_number), 0), coalesce(max(created), 0)
+            FROM {_snapshots} WHERE persistence_id = @id
+            """,
+            ("id", id),
+            ("oldest", oldest)
+        );
+        // If no event has to stay, the second column is null, and the newest event is the last expired one.
+        var ranges = await reader
+            .ReadAsync(statement, row =>
+                (row.GetInt64(0), row.GetInt64(row.IsDBNull(1) ? 0 : 1), row.GetInt64(2), row.GetInt64(3))
+            )
+            .ConfigureAwait(false);
+        return ranges[0];
+    }
+
+    /// <summary>Returns a room's newest snapshot; null for none.</summary>
+    /// <exception cref="InvalidDataException">A newer release wrote it.</exception>
+    public async Task<(long Seq, RoomSnapshot Content)?> SnapshotAsync(string id) =>
+        await reader
+            .ReadAsync(
+                new(
+                    $"""
+                    SELECT sequence_number, manifest, snapshot FROM {_snapshots}
+                    WHERE persistence_id = @id
+                    ORDER BY sequence_number DESC LIMIT 1
+                    """,
+                    ("id", id)
+                ),
+                row => (row.GetInt64(0), RoomWire.ReadSnapshot(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+            )
+            .ConfigureAwait(false)
+            is [var found]
+            ? found
+            : null;
+
+    /// <summary>Returns a page of the events in a range of sequence numbers.</summary>
+    /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
+    public Task<List<(long Seq, StoredEvent Event)>> EventsAsync(string id, long after, long upTo) =>
+        reader.ReadAsync(
+            new(
+                $"""
+                SELECT sequence_number, manifest, message FROM {_journal}
+                WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @upTo
+                ORDER BY sequence_number LIMIT {EventsPerRead}
+                """,
+                ("id", id),
+                ("after", after),
+                ("upTo", upTo)
+            ),
+            row => (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+        );
+
+    /// <summary>
+    /// Deletes events that a snapshot covers. The newest event stays, so that the room's numbering continues.
+    /// </summary>
+    public StoreStatement Delete(string id, long upTo) =>
+        new(
+            $"""
+            DELETE FROM {_journal}
+            WHERE persistence_id = @id AND sequence_number <= @upTo
+            AND sequence_number < (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = @id)
+            AND {IsSaved}
+            """,
+            ("id", id),
+            ("upTo", upTo)
+        );
+
+    /// <summary>
+    /// Replaces the newest event by an empty one without user or content. It keeps the counts that lists of rooms read
+    /// from that row.
+    /// </summary>
+    public StoreStatement Blank(string id, long seq, StoredEvent newest) =>
+        new(
+            $"""
+            UPDATE {_journal} SET deleted = TRUE, manifest = '{RoomWire.Deleted}', message = @message
+            WHERE persistence_id = @id AND sequence_number = @upTo AND {IsSaved}
+            """,
+            ("id", id),
+            ("upTo", seq),
+            (
+                "message",
+                RoomWire.Stored(newest with { Event = new DeletedEvent("", 0), Command = default, Mark = 0 }).Bytes
+            )
+        );
+
+    /// <summary>
+    /// The SQL condition that a snapshot covers the events. It is checked in the statement itself, since a failover of
+    /// the database may have lost the snapshot.
+    /// </summary>
+    private string IsSaved =>
+        $"EXISTS (SELECT 1 FROM {_snapshots} s WHERE s.persistence_id = @id AND s.sequence_number >= @upTo)";
+}

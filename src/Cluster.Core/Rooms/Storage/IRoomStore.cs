@@ -1,0 +1,79 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Reads and writes the rooms' tables directly, without involving a room's actor. Thread-safe.</summary>
+/// <remarks>
+/// Unless a method documents an exception for it, a result of null or false means that the database is unavailable.
+/// </remarks>
+internal interface IRoomStore
+{
+    /// <summary>The time of the oldest event that may be read, in milliseconds since 1970.</summary>
+    long OldestUnixMs => 0;
+
+    /// <summary>Returns the committed events after a sequence number, in order and without a gap.</summary>
+    /// <exception cref="InvalidDataException">
+    /// A newer release wrote one of the events. The message names the fix.
+    /// </exception>
+    Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit);
+
+    /// <inheritdoc cref="RoomJournal.MessagesAsync" path="/summary" />
+    Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest);
+
+    /// <summary>Returns the stored draft of a user's open message; an empty list if there is none.</summary>
+    Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user);
+
+    /// <summary>Returns a user's rooms like <see cref="OwnRooms.OfAsync"/>, with exact unread counts.</summary>
+    Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part);
+
+    /// <summary>
+    /// Like <see cref="RoomsOfAsync"/>, for a client. The user's connections share reads, and frequent requests are
+    /// delayed.
+    /// </summary>
+    Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) => RoomsOfAsync(user, part);
+
+    /// <summary>
+    /// Returns the messages before a journal position that mention a user, in those of their chat rooms that a filter
+    /// allows.
+    /// </summary>
+    /// <exception cref="HostException">The database is unavailable.</exception>
+    Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed);
+
+    /// <summary>
+    /// Returns a page of a room's members, or of its invited users, ordered by name and starting after a name.
+    /// </summary>
+    Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string after, int limit, bool invited = false);
+
+    /// <summary>
+    /// Returns the users whom a user has blocked. If <paramref name="other"/> is given, only that user is checked.
+    /// </summary>
+    Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "");
+
+    /// <summary>
+    /// Returns the room's persistence id if the user's invitation to it came from a blocked user; otherwise an empty
+    /// list.
+    /// </summary>
+    Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room);
+
+    /// <summary>
+    /// Hides a conversation from the user's list once their leave has its reply, or shows it again once their join has.
+    /// Calls take effect in order.
+    /// </summary>
+    Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> reply);
+
+    /// <summary>Returns a chat room's description; an empty list if the room does not exist.</summary>
+    Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room);
+
+    /// <summary>Returns a page of the chat rooms after a key.</summary>
+    Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit);
+
+    /// <summary>Returns a page of the public rooms after a name.</summary>
+    Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit);
+
+    /// <summary>Returns the stored display names of those users who have one.</summary>
+    Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
+
+    /// <summary>Stores a display name.</summary>
+    Task<bool> SetDisplayNameAsync(string user, string name);
+}

@@ -1,0 +1,111 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Describes and lists chat rooms from the database, without loading their actors. Thread-safe.</summary>
+internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
+{
+    private const string PublicPrefix = "room/";
+    private const int StepMax = 10_000;
+
+    /// <summary>
+    /// An SQL expression for an upper bound of all rooms' persistence ids, of which the public ones sort last. It
+    /// excludes the application's actors beyond it, of which there may be millions. The bound depends on the collation:
+    /// one that ignores punctuation sorts <c>room/z</c> after <c>room0</c>, and <c>room-m</c> among the rooms.
+    /// </summary>
+    private const string IdUpperBound = "CASE WHEN 'room/z' < 'room0' THEN 'room0' ELSE 'roon' END";
+
+    private static readonly string[] s_prefixes = [PublicPrefix, "private/", "direct/"];
+
+    private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>Returns a room's description; an empty list if the room does not exist.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<RoomInfo>> FindAsync(string room) =>
+        await DescribeAsync([RoomJournal.IdOf(room)]).ConfigureAwait(false);
+
+    /// <summary>Returns the rooms after a key, in the database's sort order.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<RoomInfo>> ListAsync(string after, int limit) =>
+        ListAsync(after.Length == 0 ? "" : RoomJournal.IdOf(after), limit, s_prefixes);
+
+    /// <summary>Returns the public rooms after a name, in the database's sort order.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<RoomInfo>> ListPublicAsync(string after, int limit) =>
+        ListAsync(PublicPrefix + after, limit, [PublicPrefix]);
+
+    private static bool HasPrefix(string id, string prefix) => id.StartsWith(prefix, StringComparison.Ordinal);
+
+    private async Task<List<RoomInfo>> ListAsync(string last, int limit, string[] prefixes)
+    {
+        var rooms = new List<string>();
+        for (var step = limit; rooms.Count < limit; step = Math.Max(step, Math.Min(4 * step, StepMax)))
+        {
+            var ids = await IdsAsync(last, step).ConfigureAwait(false);
+            rooms.AddRange(
+                ids.Where(id =>
+                    prefixes.Any(prefix => HasPrefix(id, prefix)) && !HasPrefix(id, RoomJournal.ProbePrefix)
+                )
+            );
+            if (ids.Count < step)
+                break;
+            last = ids[^1];
+        }
+        return await DescribeAsync([.. rooms.Take(limit)]).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Returns the next persistence ids, including those of the application's own actors. The query skips through the
+    /// index, so long histories cost nothing extra.
+    /// </summary>
+    private Task<List<string>> IdsAsync(string after, int limit) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"""
+                WITH RECURSIVE ids(id, number) AS (
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
+                    UNION ALL
+                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
+                    FROM ids WHERE id < {IdUpperBound} AND number < @limit)
+                SELECT id FROM ids WHERE id < {IdUpperBound} ORDER BY number
+                """,
+                ("after", after),
+                ("limit", limit)
+            ),
+            row => row.GetString(0)
+        );
+
+    private async Task<List<RoomInfo>> DescribeAsync(List<string> ids)
+    {
+        var statement = new StoreStatement(
+            $"""
+            SELECT r.id, coalesce(t.title, ''), coalesce(t.topic, ''), coalesce(d.type, ''), coalesce(d.data, ''),
+                (SELECT count(*) FROM {store.Table(RoomSchema.Members)} WHERE room = r.id AND since > 0),
+                (SELECT max(sequence_number) FROM {_journal} WHERE persistence_id = r.id)
+            FROM {store.Sql.Rows("ids", "id")} r
+            LEFT JOIN {store.Table(RoomSchema.Titles)} t ON t.room = r.id
+            LEFT JOIN {store.Table(RoomSchema.Data)} d ON d.room = r.id
+            ORDER BY r.id
+            """,
+            ("ids", store.Sql.List(ids))
+        )
+        {
+            IsLookup = true,
+        };
+        var rooms = await reader
+            .ReadAsync(statement, row => new RoomInfo(RoomJournal.RoomOf(row.GetString(0)))
+            {
+                Title = row.GetString(1),
+                Topic = row.GetString(2),
+                Type = row.GetString(3),
+                DataText = row.GetString(4),
+                Members = (int)row.GetInt64(5),
+                Head = row.IsDBNull(6) ? 0 : row.GetInt64(6),
+            })
+            .ConfigureAwait(false);
+        return rooms.FindAll(room => room.Head > 0);
+    }
+}

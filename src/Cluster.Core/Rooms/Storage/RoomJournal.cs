@@ -1,0 +1,215 @@
+using System.Data.Common;
+using System.Globalization;
+using ActorCluster.Entities;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Reads room events directly from the journal's table, and gives access to the rooms' other tables. Thread-safe.
+/// </summary>
+internal sealed class RoomJournal : EntityJournal, IDisposable
+{
+    /// <summary>
+    /// The prefix of the persistence ids of rooms that nodes use for warm-ups and probes. No user can name such a room.
+    /// </summary>
+    public const string ProbePrefix = "room/\u0001";
+
+    /// <summary>
+    /// The maximum number of events that one retention check covers. It exceeds the number that a room adds between two
+    /// checks.
+    /// </summary>
+    private const int DeletableMax = 2 * SnapshotRule.TailMax;
+
+    private readonly string _pageSql;
+    private readonly string _bySeqSql;
+    private readonly string _agesSql;
+    private readonly string _messagesSql;
+
+    /// <param name="store">The database.</param>
+    /// <param name="age">No read returns events older than this; zero for any age.</param>
+    /// <param name="clock">The clock for the age; the system's by default.</param>
+    public RoomJournal(StoreAddress store, TimeSpan age = default, TimeProvider? clock = null)
+        : base(store)
+    {
+        clock ??= TimeProvider.System;
+        OldestTicks = () => age > TimeSpan.Zero ? (clock.GetUtcNow() - age).UtcTicks : 0;
+        Rows = new RoomRows(store);
+        Lists = new OwnRooms(store, Reader, OldestTicks);
+        Files = new RoomFiles(store, OldestTicks);
+        Catalog = new RoomCatalog(store, Reader);
+        Names = new DisplayNames(store, Reader);
+        Conversations = new Conversations(store, Reader);
+        Unread = new UnreadCounts(store, Reader, OldestTicks);
+        Mentions = new UserMentions(store, OldestTicks, clock);
+        Drafts = new DraftTable(store, Reader);
+        var table = store.Table(JournalSchema.Journal);
+        var kept = "NOT deleted AND created >= @oldest";
+        _pageSql = $"""
+            SELECT sequence_number, manifest, message FROM {table}
+            WHERE persistence_id = @id AND sequence_number > @after AND {kept}
+            ORDER BY sequence_number LIMIT @limit
+            """;
+        _bySeqSql = $"""
+            SELECT sequence_number, manifest, message FROM {table}
+            WHERE persistence_id = @id AND {kept} AND sequence_number IN
+            """;
+        _messagesSql = $"""
+            SELECT sequence_number, manifest, message FROM {table}
+            WHERE persistence_id = @id AND sequence_number > @after AND sequence_number <= @last
+                AND manifest = '{RoomWire.Message}' AND {kept}
+            ORDER BY sequence_number
+            """;
+        _agesSql = $"""
+            SELECT sequence_number, created FROM {table}
+            WHERE persistence_id = @id AND sequence_number <= @upTo AND {RoomSchema.IsFed(store)}
+            ORDER BY sequence_number LIMIT @limit
+            """;
+    }
+
+    /// <summary>
+    /// Returns the time, in ticks, before which events have expired and are not read; 0 if events never expire.
+    /// </summary>
+    public Func<long> OldestTicks { get; }
+
+    /// <summary>The statements for rows that are written together with events.</summary>
+    public RoomRows Rows { get; }
+
+    /// <summary>The lists of each user's rooms and each room's members.</summary>
+    public OwnRooms Lists { get; }
+
+    /// <summary>The files that are attached to messages.</summary>
+    public RoomFiles Files { get; }
+
+    public RoomCatalog Catalog { get; }
+
+    public DisplayNames Names { get; }
+
+    public Conversations Conversations { get; }
+
+    public UnreadCounts Unread { get; }
+
+    public UserMentions Mentions { get; }
+
+    public DraftTable Drafts { get; }
+
+    /// <summary>Returns the persistence id for a room's key.</summary>
+    public static string IdOf(string room) => RoomTraits.Of(room).IdPrefix + RoomKey.NameOf(room);
+
+    /// <summary>Returns the room's key for a persistence id.</summary>
+    public static string RoomOf(string id) =>
+        RoomTraits.OfId(id).KeyOf(id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..]);
+
+    /// <summary>Returns the events after a sequence number, in order.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    /// <exception cref="InvalidDataException">A newer release wrote one of them.</exception>
+    public async Task<List<RoomItem>> ReadAsync(string room, long after, int limit)
+    {
+        var page = new StoreStatement(_pageSql, ("id", IdOf(room)), ("after", after), ("limit", limit))
+        {
+            IsLookup = true,
+        };
+        var items = (await RowsAsync(page).ConfigureAwait(false)).ConvertAll(row => row.Stored.ToItem(row.Seq));
+        // The new text of an edit is stored only in the message's own row, so it is read from there.
+        var edited = items.Select(i => i.Event).OfType<EditedEvent>().Select(e => e.Of).Distinct().ToList();
+        if (edited.Count == 0)
+            return items;
+        var messages = (await ReadBySeqAsync(room, edited).ConfigureAwait(false)).ToDictionary(
+            row => row.Seq,
+            row => row.Stored.Event
+        );
+        return items.ConvertAll(item =>
+            item.Event is EditedEvent edit
+                ? item with
+                {
+                    Event = edit.WithContentOf(messages.GetValueOrDefault(edit.Of), item.Seq),
+                }
+                : item
+        );
+    }
+
+    /// <summary>Returns the first or the newest messages in a range of sequence numbers, the oldest first.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<RoomItem>> MessagesAsync(string room, long after, long last, int limit, bool newest)
+    {
+        var page = new StoreStatement(
+            $"{_messagesSql} {(newest ? "DESC" : "")} LIMIT @limit",
+            ("id", IdOf(room)),
+            ("after", after),
+            ("last", last),
+            ("limit", limit)
+        );
+        return
+        [
+            .. (await RowsAsync(page).ConfigureAwait(false))
+                .Select(row => row.Stored.ToItem(row.Seq))
+                .OrderBy(item => item.Seq),
+        ];
+    }
+
+    /// <summary>Returns one event; null if it does not exist or has expired.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    /// <exception cref="InvalidDataException">A newer release wrote it.</exception>
+    public async Task<StoredEvent?> FindAsync(string room, long seq) =>
+        (await ReadBySeqAsync(room, [seq]).ConfigureAwait(false)) is [var row] ? row.Stored : null;
+
+    /// <summary>
+    /// Returns the sequence number up to which a room's events may be deleted; 0 for none. One call covers a limited
+    /// number of events.
+    /// </summary>
+    /// <param name="room">The room's key.</param>
+    /// <param name="snapshot">The sequence number of the room's saved snapshot.</param>
+    /// <param name="retention">The limits of the history.</param>
+    /// <param name="now">The current wall-clock time.</param>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<long> RetiredAsync(string room, long snapshot, EventRetention retention, DateTimeOffset now)
+    {
+        // Nearly always the oldest event must stay, so the others need not be read.
+        var deletable = await FindDeletableAsync(room, snapshot, retention, now, 1).ConfigureAwait(false);
+        return deletable == 0
+            ? 0
+            : await FindDeletableAsync(room, snapshot, retention, now, DeletableMax).ConfigureAwait(false);
+    }
+
+    public void Dispose() => Files.Dispose();
+
+    private Task<long> FindDeletableAsync(
+        string room,
+        long snapshot,
+        EventRetention retention,
+        DateTimeOffset now,
+        int limit
+    ) =>
+        Reader.RunAsync(
+            new StoreStatement(_agesSql, ("id", IdOf(room)), ("upTo", snapshot), ("limit", limit)),
+            async reader =>
+            {
+                var deletable = 0L;
+                while (
+                    await reader.ReadAsync().ConfigureAwait(false)
+                    && retention.LetsGo(
+                        reader.GetInt64(0),
+                        new DateTimeOffset(reader.GetInt64(1), TimeSpan.Zero),
+                        snapshot,
+                        now
+                    )
+                )
+                    deletable = reader.GetInt64(0);
+                return deletable;
+            }
+        );
+
+    private Task<List<(long Seq, StoredEvent Stored)>> ReadBySeqAsync(string room, IEnumerable<long> seqs) =>
+        RowsAsync(
+            new(
+                $"{_bySeqSql} ({string.Join(',', seqs.Select(seq => seq.ToString(CultureInfo.InvariantCulture)))})",
+                ("id", IdOf(room))
+            )
+        );
+
+    private Task<List<(long Seq, StoredEvent Stored)>> RowsAsync(StoreStatement statement) =>
+        Reader.ReadAsync(statement with { Values = [.. statement.Values, ("oldest", OldestTicks())] }, row =>
+            (row.GetInt64(0), RoomWire.ReadEvent(row.GetString(1), row.GetFieldValue<byte[]>(2)))
+        );
+}

@@ -1,0 +1,96 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+using Google.Protobuf;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>
+/// Corrects unread counts, which come from the rooms' message counters, by subtracting the user's own and deleted
+/// messages. Thread-safe.
+/// </summary>
+/// <remarks>
+/// The database finds those messages by searching their serialized bytes, so other messages are neither transferred nor
+/// parsed. It searches only the newest events of the most active rooms. Beyond those, every message counts as unread.
+/// </remarks>
+internal sealed class UnreadCounts(StoreAddress store, StoreReader reader, Func<long> oldest)
+{
+    private const int EventsPerRoomMin = 200;
+    private const int EventsMax = 5_000;
+
+    private static readonly byte[] s_deleted = new Wire.RoomEvent { Deleted = true }.ToByteArray();
+
+    private const string IsInSpan =
+        "j.persistence_id = k.id AND j.sequence_number > k.number1 AND j.sequence_number <= k.number2";
+
+    // Other fields may contain the same bytes, so the rows that match are parsed to make sure.
+    private readonly string _candidatesSql = $"""
+        SELECT k.id, j.message FROM {store.Sql.KeyRows} k
+        {store.Sql.LookUp(store.Table(JournalSchema.Journal), "j", IsInSpan)}
+        WHERE j.manifest = '{RoomWire.Message}' AND j.created >= @oldest
+            AND ({store.Sql.HasBytes("j.message", "author")} OR {store.Sql.HasBytes("j.message", "deleted")})
+        """;
+
+    /// <summary>Returns whether a message after a user's read position counts as unread.</summary>
+    public static bool Counts(SaidEvent message, string user) => !message.IsDeleted && message.User != user;
+
+    /// <summary>
+    /// Returns how many of its newest events are searched in each of the first rooms. Long rooms share the budget that
+    /// short ones leave.
+    /// </summary>
+    /// <param name="lengths">The number of candidate events in each room, the most active room first.</param>
+    public static List<long> WindowOf(IReadOnlyList<long> lengths)
+    {
+        var byIsLong = lengths.ToLookup(length => length > EventsPerRoomMin);
+        var perRoom = Math.Max(
+            EventsPerRoomMin,
+            (EventsMax - byIsLong[false].Sum()) / Math.Max(1, byIsLong[true].Count())
+        );
+        var events = 0L;
+        return
+        [
+            .. lengths.Select(length => Math.Min(length, perRoom)).TakeWhile(length => (events += length) <= EventsMax),
+        ];
+    }
+
+    /// <summary>Returns the same rooms with corrected unread counts.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public async Task<List<OwnRoom>> WithCountsAsync(string user, List<OwnRoom> rooms)
+    {
+        var unread = rooms.FindAll(room => room.Unread > 0);
+        var window = WindowOf(unread.ConvertAll(room => room.Head - room.Read));
+        var spans = unread
+            .Zip(window, (room, events) => new QueryKey(RoomJournal.IdOf(room.Room), room.Head - events, room.Head))
+            .ToList();
+        if (spans.Count == 0)
+            return rooms;
+
+        var author = new Wire.RoomEvent { User = user }.ToByteArray();
+        (string, object)[] values =
+        [
+            .. store.Sql.Keys(spans),
+            ("oldest", oldest()),
+            ("author", author),
+            ("deleted", s_deleted),
+        ];
+        var candidates = await reader
+            .ReadAsync(new StoreStatement(_candidatesSql, values) { IsLookup = true }, row =>
+                (
+                    Id: row.GetString(0),
+                    Message: (SaidEvent)RoomWire.ReadEvent(RoomWire.Message, row.GetFieldValue<byte[]>(1)).Event
+                )
+            )
+            .ConfigureAwait(false);
+        var ignored = candidates
+            .Where(found => !Counts(found.Message, user))
+            .CountBy(found => RoomJournal.RoomOf(found.Id))
+            .ToDictionary();
+        return rooms.ConvertAll(room =>
+            room with
+            {
+                Unread = Math.Max(0, room.Unread - ignored.GetValueOrDefault(room.Room)),
+            }
+        );
+    }
+}

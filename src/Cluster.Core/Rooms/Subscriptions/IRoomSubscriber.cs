@@ -1,0 +1,35 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>A connection or an in-process reader on this node that subscribes to a room.</summary>
+internal interface IRoomSubscriber : IRelaySubscriber
+{
+    /// <summary>The user of the connection; null for an in-process reader.</summary>
+    string? User => null;
+
+    /// <summary>
+    /// Whether the subscriber keeps its user in a conference while it lasts, but does not remove the user when it ends.
+    /// </summary>
+    bool OnlyWatches => false;
+
+    /// <summary>
+    /// Called when the room has new events, or its stream has become readable. No lock of the room is held, but other
+    /// subscribers wait until it returns.
+    /// </summary>
+    void RoomChanged(RoomRelay fanout);
+
+    void IRelaySubscriber.Changed(IEntityListener fanout) => RoomChanged((RoomRelay)fanout);
+
+    /// <summary>Called when <see cref="RoomRelay.Drafts"/> has changed. It must not block.</summary>
+    void DraftsChanged()
+    {
+        // Most in-process readers wait for the end of a streamed message.
+    }
+
+    /// <summary>Called when a member is typing.</summary>
+    void Typing(string user)
+    {
+        // In-process readers do not need this.
+    }
+}

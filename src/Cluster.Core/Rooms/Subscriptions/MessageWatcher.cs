@@ -1,0 +1,68 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Channels;
+using ActorCluster.ChatRooms;
+
+namespace ActorCluster.Rooms;
+
+/// <summary>Watches one streamed message until it has ended, at the pace of an in-process consumer.</summary>
+internal sealed class MessageWatcher(RoomRelays fanouts, string room, long seq) : IRoomSubscriber
+{
+    private static readonly TimeSpan s_readAgainAfter = TimeSpan.FromMilliseconds(500);
+
+    private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
+
+    /// <summary>Yields the message each time that it has changed; nothing if there is no such message.</summary>
+    public async IAsyncEnumerable<RoomEntry> WatchAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        var fanout = fanouts.Follow(room, this);
+        try
+        {
+            RoomEntry? lastYielded = null;
+            for (var readAt = -1L; ; await _changes.Reader.ReadAsync(cancel).ConfigureAwait(false))
+            {
+                if (fanout.IsOutdated)
+                    fanout = Resubscribe(fanout);
+                var newest = fanout.Newest;
+                var draft = fanout.Drafts.GetValueOrDefault(seq)?.Draft;
+                var current = lastYielded;
+                if (current is null || (draft is null && newest != readAt))
+                {
+                    if (await ReadAsync(cancel).ConfigureAwait(false) is not { } stored)
+                        yield break;
+                    current = stored.Stream == StreamState.Open ? lastYielded ?? stored : stored;
+                    readAt = draft is null ? newest : -1;
+                }
+
+                if (current.Stream == StreamState.Open && draft is not null)
+                    current = current with { Text = draft.Text };
+                if (current != lastYielded)
+                    yield return lastYielded = current;
+                if (current.Stream != StreamState.Open)
+                    yield break;
+            }
+        }
+        finally
+        {
+            fanout.Remove(this);
+        }
+    }
+
+    public void RoomChanged(RoomRelay fanout) => DraftsChanged();
+
+    public void DraftsChanged() => _changes.Writer.TryWrite(true);
+
+    private RoomRelay Resubscribe(RoomRelay outdated)
+    {
+        outdated.Remove(this);
+        return fanouts.Follow(room, this);
+    }
+
+    private async Task<RoomEntry?> ReadAsync(CancellationToken cancel)
+    {
+        for (; ; await Task.Delay(s_readAgainAfter, cancel).ConfigureAwait(false))
+        {
+            if (await fanouts.ReadAsync(room, seq - 1, 1).WaitAsync(cancel).ConfigureAwait(false) is { } items)
+                return items is [{ Event: SaidEvent } item] && item.Seq == seq ? RoomEntry.From(item) : null;
+        }
+    }
+}
