@@ -3,20 +3,29 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Calls the application's code, each time in a scope of its own and within a time limit, even if it blocks. Thread-safe.</summary>
+/// <summary>
+/// Runs the application's code, such as a policy or a filter. Each call gets its own service scope and a time limit,
+/// which holds even if the code blocks. Thread-safe.
+/// </summary>
 /// <param name="services">The application's services.</param>
-/// <param name="timeout">For one call.</param>
-/// <param name="runningMax">Bounds the calls that have not ended, including those that ignore their cancellation.</param>
+/// <param name="timeout">The time limit of one call.</param>
+/// <param name="runningMax">
+/// The maximum number of unfinished calls, including those that ignore their cancellation.
+/// </param>
 internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeout, int runningMax = 10_000)
 {
     private const long ReportEveryMs = 10_000;
 
     private int _running;
-    private long _reportAt;
+    private long _nextReportAt;
 
     public static bool IsRegistered<T>(IServiceProvider services) => IsRegistered(services, typeof(T));
 
-    /// <summary>A container that cannot say so is asked for the service, since a rule that is overlooked would allow everything.</summary>
+    /// <summary>Returns whether the application has registered a service.</summary>
+    /// <remarks>
+    /// If the container cannot report its registrations, the service is resolved instead, because an overlooked policy
+    /// or filter would allow everything.
+    /// </remarks>
     public static bool IsRegistered(IServiceProvider services, Type service)
     {
         if (services.GetService<IServiceProviderIsService>() is { } registry)
@@ -25,16 +34,19 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         return scope.ServiceProvider.GetService(service) is not null;
     }
 
-    /// <summary>True at most once in ten seconds, so that code which fails for every message does not flood the log.</summary>
+    /// <summary>
+    /// Returns true at most once in ten seconds, so that code which fails for every message does not flood the log.
+    /// </summary>
     public bool IsTimeToReport()
     {
-        var (now, due) = (Environment.TickCount64, Volatile.Read(ref _reportAt));
-        return now >= due && Interlocked.CompareExchange(ref _reportAt, now + ReportEveryMs, due) == due;
+        var now = Environment.TickCount64;
+        var due = Volatile.Read(ref _nextReportAt);
+        return now >= due && Interlocked.CompareExchange(ref _nextReportAt, now + ReportEveryMs, due) == due;
     }
 
-    /// <summary>Returns the call's result, or throws what it throws.</summary>
-    /// <exception cref="TimeoutException">It did not end in time, and may still run.</exception>
-    /// <exception cref="ApplicationBusyException">It was not started.</exception>
+    /// <summary>Runs a call and returns its result. Exceptions of the call propagate.</summary>
+    /// <exception cref="TimeoutException">The call did not end in time, and may still be running.</exception>
+    /// <exception cref="ApplicationBusyException">The call was not started, because too many are running.</exception>
     public async Task<T> RunAsync<T>(
         Func<IServiceProvider, CancellationToken, Task<T>> call,
         CancellationToken stop = default
@@ -52,7 +64,7 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         var cancel = limit.Token;
         try
         {
-            return await Task.Run(() => InScopeAsync(call, cancel), CancellationToken.None)
+            return await Task.Run(() => RunInScopeAsync(call, cancel), CancellationToken.None)
                 .WaitAsync(cancel)
                 .ConfigureAwait(false);
         }
@@ -64,7 +76,7 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
         }
     }
 
-    private async Task<T> InScopeAsync<T>(
+    private async Task<T> RunInScopeAsync<T>(
         Func<IServiceProvider, CancellationToken, Task<T>> call,
         CancellationToken cancel
     )
@@ -83,5 +95,5 @@ internal sealed class ApplicationCalls(IServiceProvider services, TimeSpan timeo
     }
 }
 
-/// <summary>Too many calls of the application's code are under way.</summary>
+/// <summary>Thrown when too many calls of the application's code are still running.</summary>
 internal sealed class ApplicationBusyException(string message) : Exception(message);

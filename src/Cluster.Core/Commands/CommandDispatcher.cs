@@ -5,41 +5,54 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Takes each request through validation, policy, rate limits and filters to its handler. It knows no transport. Thread-safe.</summary>
+/// <summary>
+/// Takes each request through validation, the authorization policy, rate limits and message filters to its handler. It
+/// is independent of the transport. Thread-safe.
+/// </summary>
 internal sealed class CommandDispatcher(IChatHost host)
 {
     private readonly CallOrder<(string User, string Room)> _order = new();
     private readonly StateEffects _effects = new(host);
 
+    /// <summary>Forwards signalling requests to media servers; null if this node reaches none.</summary>
     public IMediaCalls? Media { get; init; }
 
     /// <summary>Null if the application has no policy.</summary>
     public Authorizer? Authorizer { get; init; }
 
-    /// <summary>Clients may read the directory of public rooms.</summary>
+    /// <summary>Whether clients may read the directory of public rooms.</summary>
     public bool ListsRooms { get; init; }
 
-    /// <summary>Null if no guests are admitted.</summary>
+    /// <summary>Signs guest links; null if guests are not admitted.</summary>
     public GuestLinks? GuestLinks { get; init; }
 
+    /// <summary>The rate limits for clients; null for none.</summary>
     public RateLimits? Limits { get; init; }
 
-    /// <summary>Null if the application has none.</summary>
+    /// <summary>The application's message filters; null if it has registered none.</summary>
     public MessageFilters? Filters
     {
         get;
         init => field = value is { IsUsed: true } ? value : null;
     }
 
-    /// <summary>Null if the application has none. The transport resolves names with it before it builds a request.</summary>
+    /// <summary>
+    /// The application's user directory; null if it has none. The transport resolves names with it before it builds a
+    /// request.
+    /// </summary>
     public UserLookup? Users
     {
         get;
         init => field = value is { IsUsed: true } ? value : null;
     }
 
-    /// <summary>A user's requests reach a room in the order of these calls, however long the policy and the filters take.</summary>
-    /// <exception cref="HostException">The cluster did not answer; the kind says whether the request may have taken effect.</exception>
+    /// <summary>
+    /// Checks and handles a request. A user's requests reach a room in the order of these calls, however long the
+    /// policy and the filters take.
+    /// </summary>
+    /// <exception cref="HostException">
+    /// The cluster did not reply. The exception's kind says whether the request may have taken effect.
+    /// </exception>
     public ValueTask<Result<T>> DispatchAsync<T>(Caller caller, Request<T> request)
     {
         if (request.Validate(caller) is { } invalid)
@@ -56,14 +69,18 @@ internal sealed class CommandDispatcher(IChatHost host)
         );
     }
 
-    /// <summary>Asks only the policy, for something that a transport goes on doing. Null if it is allowed.</summary>
+    /// <summary>
+    /// Checks only the policy, for an ongoing activity of a transport such as a subscription. Returns null if the
+    /// effects are allowed.
+    /// </summary>
     /// <exception cref="HostException">The policy has failed.</exception>
-    public async ValueTask<Rejection?> AuthorizeAsync(Caller caller, RoomEffects effects, string room) =>
-        Authorizer is null || caller.IsTrusted
-            ? null
-            : (
-                await Authorizer.DecideAsync(caller, effects, room, asksForAdmin: false).ConfigureAwait(false)
-            ).Rejection;
+    public async ValueTask<Rejection?> AuthorizeAsync(Caller caller, RoomEffects effects, string room)
+    {
+        if (Authorizer is null || caller.IsTrusted)
+            return null;
+        var decision = await Authorizer.DecideAsync(caller, effects, room, asksForAdmin: false).ConfigureAwait(false);
+        return decision.Rejection;
+    }
 
     private async Task<Result<T>> AuthorizeAndHandleAsync<T>(Caller caller, Request<T> request)
     {
@@ -74,11 +91,12 @@ internal sealed class CommandDispatcher(IChatHost host)
             if (turn is not null)
                 await turn.Ready.ConfigureAwait(false);
             var (isAdmin, rejection) = await deciding.ConfigureAwait(false);
-            running =
-                rejection is null ? Handle(caller with { IsAdmin = isAdmin }, request)
-                : request is RoomRequest { After: not IRoomHost.Unordered } retryable
-                    ? new((Task<Result<T>>)(object)RejectAsync(caller, retryable, rejection))
-                : new(rejection);
+            if (rejection is null)
+                running = Handle(caller with { IsAdmin = isAdmin }, request);
+            else if (request is RoomRequest { After: not IRoomHost.Unordered } retryable)
+                running = new((Task<Result<T>>)(object)RejectUnlessAppliedAsync(caller, retryable, rejection));
+            else
+                running = new(rejection);
         }
 
         return await running.ConfigureAwait(false);
@@ -92,19 +110,27 @@ internal sealed class CommandDispatcher(IChatHost host)
             .ConfigureAwait(false);
     }
 
-    /// <summary>The policy may have allowed an earlier attempt of the command, as a quota does that this very command has used up.</summary>
-    private async Task<Result<RoomReply>> RejectAsync(Caller caller, RoomRequest request, Rejection rejection)
+    /// <summary>Rejects a command that the policy forbids, unless an earlier attempt of it has taken effect.</summary>
+    /// <remarks>
+    /// The policy may have allowed the earlier attempt, for example if this very command used up a quota.
+    /// </remarks>
+    private async Task<Result<RoomReply>> RejectUnlessAppliedAsync(
+        Caller caller,
+        RoomRequest request,
+        Rejection rejection
+    )
     {
-        var result = await request.RejectAsync(ContextOf(caller), rejection).ConfigureAwait(false);
+        var result = await request.RejectAsync(CreateContext(caller), rejection).ConfigureAwait(false);
         if (result.Rejection is not null || !request.Effects.HasFlag(RoomEffects.Read))
             return result;
 
-        // The reply opens a subscription, so it must say whether the user is still a member, and the user must still be allowed to read.
+        // The reply opens a subscription, so it must report the current membership, and the user must still be allowed
+        // to read.
         return await AuthorizeAsync(caller, RoomEffects.Read, request.Room!).ConfigureAwait(false)
-            ?? await request.HandleAsync(ContextOf(caller)).ConfigureAwait(false);
+            ?? await request.HandleAsync(CreateContext(caller)).ConfigureAwait(false);
     }
 
-    private RequestContext ContextOf(Caller caller) =>
+    private RequestContext CreateContext(Caller caller) =>
         new(caller, host, Media, Users)
         {
             Authorizer = caller.IsTrusted ? null : Authorizer,
@@ -120,10 +146,11 @@ internal sealed class CommandDispatcher(IChatHost host)
         var cost = caller.IsTrusted || Limits is null ? RateCost.None : request.Cost;
         if (cost != RateCost.None && Limits!.Count(caller.User, request.Room, cost) is { } busy)
             return new(busy);
-        var running = Run(request, ContextOf(caller));
+        var running = FilterAndHandleAsync(request, CreateContext(caller));
         return new(cost == RateCost.IfStored && Limits!.LimitsUsers ? ChargeAsync(caller.User, running) : running);
     }
 
+    /// <summary>Charges a request against the user's rate limit if it turns out to have stored an event.</summary>
     private async Task<Result<T>> ChargeAsync<T>(string user, Task<Result<T>> running)
     {
         var result = await running.ConfigureAwait(false);
@@ -132,7 +159,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         return result;
     }
 
-    private Task<Result<T>> Run<T>(Request<T> request, RequestContext context) =>
+    private Task<Result<T>> FilterAndHandleAsync<T>(Request<T> request, RequestContext context) =>
         Filters is not null && request is RoomRequest change
             ? (Task<Result<T>>)(object)Filters.HandleAsync(change, context)
             : request.HandleAsync(context);

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Commands;
 
+/// <summary>The log messages for failures of the application's filters, policy and user directory.</summary>
 internal static partial class CommandLog
 {
     [LoggerMessage(

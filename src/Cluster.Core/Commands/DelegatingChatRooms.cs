@@ -2,11 +2,14 @@ using System.Text.Json;
 
 namespace ActorCluster.ChatRooms;
 
-/// <summary>The base class of decorators. It forwards every member to another <see cref="IChatRooms"/>, also those of later versions.</summary>
+/// <summary>
+/// The base class for decorators of <see cref="IChatRooms"/>. It forwards every member to another instance, including
+/// members that later versions add.
+/// </summary>
 /// <remarks>
-/// Each member forwards only to its namesake: to see all messages, override <see cref="SayAsync"/>, <see cref="SendAsync"/>,
-/// <see cref="StreamAsync"/> and <see cref="PostSystemMessageAsync"/>.
-/// Commands of the gateway's clients do not pass through <see cref="IChatRooms"/>.
+/// Each member forwards only to the member of the same name. To see all messages, override <see cref="SayAsync"/>,
+/// <see cref="SendAsync"/>, <see cref="StreamAsync"/> and <see cref="PostSystemMessageAsync"/>. Commands of the
+/// gateway's clients do not pass through <see cref="IChatRooms"/>.
 /// </remarks>
 public abstract class DelegatingChatRooms : IChatRooms
 {

@@ -1,31 +1,42 @@
 namespace ActorCluster.Sessions;
 
-/// <summary>Closes client connections on all nodes, for example after a sign-out or when an account is locked. Thread-safe.</summary>
+/// <summary>
+/// Closes client connections on all nodes, for example after a sign-out or when an account is locked. Thread-safe.
+/// </summary>
 /// <remarks>
-/// Clients connect again by themselves, so revoke the credentials first. Your authentication then decides whether they get in.
+/// Clients reconnect automatically, so revoke the credentials first. Your authentication then decides whether to accept
+/// them.
 /// </remarks>
 public interface IClientSessions
 {
     /// <summary>
-    /// Closes all connections of a user. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
+    /// Closes all connections of a user. Returns when every node has confirmed it, or after
+    /// <c>Cluster:Limits:AskTimeout</c> (5 seconds by default). The result names the nodes that did not confirm.
     /// </summary>
     /// <param name="user">The name of the connections' principal.</param>
     /// <param name="cancel">Stops the wait; connections may still be closed.</param>
     Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default);
 
-    /// <summary>Closes the connections of one sign-in, and leaves the user's others open.</summary>
+    /// <summary>
+    /// Closes the connections of one sign-in, and leaves the user's other connections open. It waits as
+    /// <see cref="DisconnectUserAsync"/> does.
+    /// </summary>
     /// <param name="user">The name of the connections' principal.</param>
-    /// <param name="session">The value of the principal's claim <c>sid</c>, or <see cref="System.Security.Claims.ClaimTypes.Sid"/>.</param>
+    /// <param name="session">
+    /// The value of the principal's claim <c>sid</c>, or <see cref="System.Security.Claims.ClaimTypes.Sid"/>.
+    /// </param>
     /// <param name="cancel">Stops the wait; connections may still be closed.</param>
     Task<DisconnectResult> DisconnectSessionAsync(string user, string session, CancellationToken cancel = default);
 
     /// <summary>
-    /// Asks the application's policy again, on all nodes, whether a user may read each room and entity that they follow. Call it after
-    /// you have taken a permission away. Returns when every member has confirmed it, or after <c>Cluster:Limits:AskTimeout</c>.
+    /// Checks on all nodes whether the application's policy still lets a user read each room and entity that they
+    /// subscribe to. Call it after you have revoked a permission. Returns when every node has confirmed it, or after
+    /// <c>Cluster:Limits:AskTimeout</c> (5 seconds by default).
     /// </summary>
     /// <remarks>
-    /// A subscription that is rejected, or for which the policy fails, ends with <c>left</c>. The user stays a member of a chat room,
-    /// but leaves a conference. The result counts the subscriptions that ended. A member that runs 0.2.1 never confirms it.
+    /// If the policy rejects a subscription or fails, the client receives <c>left</c> and the subscription ends. The
+    /// user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that ended. A
+    /// node that runs 0.2.1 never confirms the recheck.
     /// </remarks>
     /// <param name="user">The user's id.</param>
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>
@@ -33,14 +44,19 @@ public interface IClientSessions
         throw new NotSupportedException($"{GetType().Name} does not implement {nameof(RecheckUserAsync)}.");
 
     /// <summary>
-    /// Tells the WebSocket clients of all nodes that have asked for a user's profile to ask again. Call it after your directory has
-    /// changed. It returns at once, and an unreachable member or one that runs 0.2.1 misses it. By default it does nothing.
+    /// Tells the WebSocket clients on all nodes that have requested a user's profile to reload it. Call it after the
+    /// profile has changed in your user directory. It returns at once, and a node that is unreachable or runs 0.2.1
+    /// misses the notification. The interface's default implementation does nothing.
     /// </summary>
     /// <param name="user">The user's id.</param>
     void NotifyProfileChanged(string user) { }
 }
 
 /// <summary>The result of a disconnect or a recheck.</summary>
-/// <param name="Connections">How many were closed; for a recheck, how many subscriptions were ended.</param>
-/// <param name="Unreached">Members that did not confirm it, and may still have such connections. Calling again is harmless.</param>
+/// <param name="Connections">
+/// The number of connections that were closed; for a recheck, of subscriptions that were ended.
+/// </param>
+/// <param name="Unreached">
+/// The names of the nodes that did not confirm, and may still have such connections. Calling again is safe.
+/// </param>
 public sealed record DisconnectResult(int Connections, IReadOnlyList<string> Unreached);

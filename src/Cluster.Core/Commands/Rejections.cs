@@ -6,10 +6,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>The rejections that many requests share, with their messages for people.</summary>
+/// <summary>Creates the rejections that many requests share, with the messages that users see.</summary>
 internal static class Rejections
 {
-    /// <summary>Clients come back at different times.</summary>
+    /// <summary>A retry delay in milliseconds. It is random, so that clients do not all retry at once.</summary>
     public static int BusyForMs => Random.Shared.Next(250, 1_000);
 
     public static Rejection Overloaded() =>
@@ -17,14 +17,15 @@ internal static class Rejections
 
     public static Rejection Of(RoomRefusal refusal, string room) => new(refusal.ToString(), Explain(refusal, room));
 
-    public static Rejection Of(RoomReply refused, string room) =>
-        refused switch
+    public static Rejection Of(RoomReply reply, string room) =>
+        reply switch
         {
             { Starts: { } starts } => new(
                 nameof(RoomRefusal.Waiting),
-                FormattableString.Invariant(
-                    $"{RoomKey.Describe(room, asBeginning: true)} starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."
-                )
+                RoomKey.Describe(room, asBeginning: true)
+                    + FormattableString.Invariant(
+                        $" starts at {starts.UtcDateTime:yyyy-MM-dd HH:mm} UTC. Join again then."
+                    )
             )
             {
                 Starts = starts,
@@ -33,20 +34,20 @@ internal static class Rejections
                 nameof(RoomRefusal.Waiting),
                 "No host is here. You wait until one comes and lets you in; join again to see."
             ),
-            _ => Of(refused.Refusal, room),
+            _ => Of(reply.Refusal, room),
         };
 
     public static Rejection OtherDevice(string room) =>
         new("OtherDevice", $"You have joined {RoomKey.Describe(room)} on another device.");
 
-    /// <summary>Clients come back within a second, and not all at the same moment.</summary>
+    /// <summary>Creates the rejection for a database outage. Clients retry within a second, at random times.</summary>
     public static Rejection DatabaseUnavailable() =>
         new(nameof(HostFailure.StoreUnavailable), "The database is unavailable; ask again.")
         {
             RetryAfterMs = Random.Shared.Next(500, 1_000),
         };
 
-    /// <summary>For the size of a page.</summary>
+    /// <summary>Returns a rejection unless a page size is between 1 and <paramref name="max"/>.</summary>
     public static Rejection? UnlessLimit(long limit, int max, string command) =>
         limit < 1 || limit > max ? Rejection.OutOfRange("limit", $"{command} needs a limit of 1 to {max}.") : null;
 
@@ -54,12 +55,13 @@ internal static class Rejections
         refusal switch
         {
             RoomRefusal.NotInRoom => $"You are not in {RoomKey.Describe(room)}; join it first.",
-            RoomRefusal.RoomExists when ConferenceKey.Is(room) =>
-                $"Conference {ConferenceKey.NameOf(room)} exists. Join it, or take another name; once it has ended, a host can schedule it again.",
+            RoomRefusal.RoomExists when ConferenceKey.Is(room) => $"Conference {ConferenceKey.NameOf(room)} exists. "
+                + "Join it, or take another name; once it has ended, a host can schedule it again.",
             RoomRefusal.RoomExists => $"Room {room} exists; join it.",
-            RoomRefusal.TextTooLong =>
-                $"A message has at most {ChatRoom.TextCharactersMax} characters, a title {ChatRoom.TitleCharactersMax}, "
-                    + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; split or shorten it.",
+            RoomRefusal.TextTooLong => $"A message has at most {ChatRoom.TextCharactersMax} characters, "
+                + $"a title {ChatRoom.TitleCharactersMax}, "
+                + $"a topic {ChatRoom.TopicCharactersMax}, a streamed message {Draft.CharactersMax}; "
+                + "split or shorten it.",
             RoomRefusal.RoomFull when ConferenceKey.Is(room) => $"{RoomKey.Describe(room, asBeginning: true)} is full.",
             RoomRefusal.RoomFull => $"Room {room} has {ChatRoom.MembersMax} members, the most a room may have.",
             RoomRefusal.Waiting => "You wait until a host lets you in, or until it opens; join again to see.",
@@ -67,19 +69,19 @@ internal static class Rejections
             RoomRefusal.Ended => $"{RoomKey.Describe(room, asBeginning: true)} has ended.",
             RoomRefusal.Removed => $"You were removed from {RoomKey.Describe(room)}.",
             RoomRefusal.NotHost => "Only a host may do that, or only the user concerned.",
-            RoomRefusal.NobodyThere => "Nobody of that name is there, or waits.",
-            RoomRefusal.LastHost => "A conference keeps one host; make somebody else a host first.",
+            RoomRefusal.NobodyThere => "No user of that name is in the conference or its lobby.",
+            RoomRefusal.LastHost => "A conference keeps one host; make another user a host first.",
             RoomRefusal.MediaNotAllowed => $"{RoomKey.Describe(room, asBeginning: true)} is not for such media.",
             RoomRefusal.NotInvited => "There is no such room, or you are not invited to it.",
             RoomRefusal.NotAllowed => "Your role in this room does not let you do that.",
-            RoomRefusal.Closed =>
-                $"{RoomKey.Describe(room, asBeginning: true)} is closed: it can be read, and an owner can open it again.",
-            RoomRefusal.LastOwner => "A room keeps one owner; make somebody else an owner first.",
+            RoomRefusal.Closed => $"{RoomKey.Describe(room, asBeginning: true)} is closed: "
+                + "it can be read, and an owner can open it again.",
+            RoomRefusal.LastOwner => "A room keeps one owner; make another user an owner first.",
             RoomRefusal.NoSuchMessage => "There is no such message, or it was deleted.",
-            RoomRefusal.TooManyReactions =>
-                $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, by {ChatRoom.ReactingMax} people each.",
-            RoomRefusal.NoSuchFile =>
-                "There is no such file, or it is not for you; a file is attached once, by the user who uploaded it, in the same room.",
+            RoomRefusal.TooManyReactions => $"A message has at most {ChatRoom.ReactionsMax} kinds of reactions, "
+                + $"by {ChatRoom.ReactingMax} people each.",
+            RoomRefusal.NoSuchFile => "There is no such file, or it is not for you; "
+                + "a file is attached once, by the user who uploaded it, in the same room.",
             RoomRefusal.Blocked => "This user does not accept messages or invitations from you.",
             RoomRefusal.LinkRevoked => "This guest link was revoked. Ask a host for a new one.",
             RoomRefusal.NotOnStage => Webinar.AudienceCannotSend,
@@ -89,7 +91,8 @@ internal static class Rejections
             RoomRefusal.WrongPiece =>
                 "The piece does not follow the last one. Number the pieces 1, 2, 3, and wait for each answer.",
             RoomRefusal.TooManyOpen =>
-                $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. Try again when one has ended.",
+                $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} of one user. "
+                    + "Try again when one has ended.",
             _ => refusal.ToString(),
         };
 }

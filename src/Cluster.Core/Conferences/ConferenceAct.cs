@@ -24,13 +24,13 @@ public enum ConferenceAct
     /// <summary>A host makes another user a host too.</summary>
     Host,
 
-    /// <summary>A host makes a host a guest; one host stays.</summary>
+    /// <summary>A host takes the host role away from a user. The last host cannot lose it.</summary>
     Unhost,
 
     /// <summary>A host mutes a participant, or a participant mutes themselves.</summary>
     Mute,
 
-    /// <summary>A participant unmutes themselves; nobody else can do it for them.</summary>
+    /// <summary>A participant unmutes themselves; no other user can do it for them.</summary>
     Unmute,
 
     /// <summary>A participant raises their hand.</summary>
@@ -42,21 +42,28 @@ public enum ConferenceAct
     /// <summary>A participant reports which media they send from now on.</summary>
     Send,
 
-    /// <summary>A host wants audio and video to stay on the node where they are, as long as that has time.</summary>
+    /// <summary>
+    /// A host keeps audio and video on their current node, unless that node stops, fails or its drain deadline passes.
+    /// </summary>
     Pin,
 
     /// <summary>A host allows audio and video to move to another node again.</summary>
     Unpin,
 
-    /// <summary>A host invites a user, who finds it among their rooms and need not wait in the lobby or for the start.</summary>
+    /// <summary>
+    /// A host invites a user, who then sees the conference in their room list, and need not wait in the lobby or for
+    /// the start.
+    /// </summary>
     Invite,
 
-    /// <summary>A host makes all guest links that exist invalid. Guests who are in the conference stay.</summary>
+    /// <summary>A host invalidates all existing guest links. Guests who are in the conference stay.</summary>
     RevokeLinks,
 
     /// <summary>In a webinar, a host brings a participant with a raised hand on stage, where they can send.</summary>
     Stage,
 
-    /// <summary>In a webinar, a participant returns to the audience, or a host sends them back. Their media stop.</summary>
+    /// <summary>
+    /// In a webinar, a participant returns to the audience, or a host sends them back. Their media stop.
+    /// </summary>
     Unstage,
 }

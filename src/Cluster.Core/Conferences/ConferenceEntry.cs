@@ -6,28 +6,30 @@ namespace ActorCluster.Conferences;
 /// <summary>The kind of an entry in a conference's history.</summary>
 public enum ConferenceEntryKind
 {
-    /// <summary>The user made the conference by joining it.</summary>
+    /// <summary>The user created the conference by joining it.</summary>
     Created,
 
     /// <summary>The user scheduled the conference, scheduled it again, or moved its start.</summary>
     Scheduled,
 
-    /// <summary>The user waits to be let in.</summary>
+    /// <summary>The user waits to be admitted.</summary>
     Waits,
 
-    /// <summary>The user came in.</summary>
+    /// <summary>The user joined.</summary>
     Joined,
 
     /// <summary>The user left, stopped waiting, or lost their last connection.</summary>
     Left,
 
-    /// <summary>The user said something in its chat.</summary>
+    /// <summary>The user sent a message to the conference's chat.</summary>
     Said,
 
-    /// <summary>The user did what <see cref="ConferenceEntry.Act"/> says.</summary>
+    /// <summary>The user performed the action in <see cref="ConferenceEntry.Act"/>.</summary>
     Did,
 
-    /// <summary>Its audio and video go over <see cref="ConferenceEntry.Node"/> from now on. There is no user.</summary>
+    /// <summary>
+    /// The conference uses the media server of <see cref="ConferenceEntry.Node"/> from now on. The entry has no user.
+    /// </summary>
     Placed,
 
     /// <summary>The user deleted the message <see cref="ConferenceEntry.Of"/>.</summary>
@@ -37,8 +39,8 @@ public enum ConferenceEntryKind
     Erased,
 
     /// <summary>
-    /// With relays: the user's audio and video go over <see cref="ConferenceEntry.Node"/> from now on. Without a user, that node is
-    /// the conference's new home server.
+    /// In a conference with media relays, the user was assigned to the media server of
+    /// <see cref="ConferenceEntry.Node"/>. If the entry has no user, that node is the conference's new home server.
     /// </summary>
     Assigned,
 }
@@ -50,19 +52,22 @@ public enum ConferenceEntryKind
 /// <param name="User">The user's name.</param>
 public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntryKind Kind, string User)
 {
-    /// <summary>What was said, or why it was placed so; else empty.</summary>
+    /// <summary>The text of a message, or the reason for a placement or an assignment; otherwise empty.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>With <see cref="ConferenceEntryKind.Did"/>.</summary>
+    /// <summary>The action of a <see cref="ConferenceEntryKind.Did"/> entry; otherwise null.</summary>
     public ConferenceAct? Act { get; init; }
 
-    /// <summary>To whom it was done; empty where it concerns all.</summary>
+    /// <summary>The user whom the action targets; empty if it applies to the whole conference.</summary>
     public string Whom { get; init; } = "";
 
-    /// <summary>With <see cref="ConferenceAct.Send"/>: what the user sends from now on.</summary>
+    /// <summary>With <see cref="ConferenceAct.Send"/>: the media that the user sends from now on.</summary>
     public MediaKinds Sends { get; init; }
 
-    /// <summary>With <see cref="ConferenceEntryKind.Placed"/> and <see cref="ConferenceEntryKind.Assigned"/>: the node; empty for none.</summary>
+    /// <summary>
+    /// With <see cref="ConferenceEntryKind.Placed"/> and <see cref="ConferenceEntryKind.Assigned"/>: the node; empty
+    /// for none.
+    /// </summary>
     public string Node { get; init; } = "";
 
     /// <summary>The application's type of a message; empty for none.</summary>
@@ -78,7 +83,7 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
     /// <summary>With <see cref="ConferenceEntryKind.Deleted"/>: the message's sequence number.</summary>
     public long Of { get; init; }
 
-    /// <summary>Whether it is a message that was deleted since.</summary>
+    /// <summary>Whether the entry is a message that has since been deleted.</summary>
     public bool IsDeleted { get; init; }
 
     private string DataText { get; init; } = "";
@@ -93,12 +98,12 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         );
         return item.Event switch
         {
-            SaidEvent said => entry with
+            SaidEvent message => entry with
             {
-                Text = said.Text,
-                Type = said.Type,
-                DataText = said.Data,
-                IsDeleted = said.IsDeleted,
+                Text = message.Text,
+                Type = message.Type,
+                DataText = message.Data,
+                IsDeleted = message.IsDeleted,
             },
             DeletedEvent deleted => entry with { Of = deleted.Of },
             ConferenceEvent.Did did => entry with { Act = did.Act, Whom = did.Whom, Sends = did.Sends },
@@ -108,8 +113,8 @@ public sealed record ConferenceEntry(long Seq, DateTimeOffset At, ConferenceEntr
         };
     }
 
-    private static ConferenceEntryKind KindOf(RoomEvent happened) =>
-        happened switch
+    private static ConferenceEntryKind KindOf(RoomEvent roomEvent) =>
+        roomEvent switch
         {
             CreatedEvent => ConferenceEntryKind.Created,
             JoinedEvent => ConferenceEntryKind.Joined,

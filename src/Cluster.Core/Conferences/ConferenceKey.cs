@@ -3,7 +3,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>Conferences live among rooms, under names that nobody can give a room.</summary>
+/// <summary>
+/// Converts between a conference's name and its room key. Conferences and chat rooms share one key space, so a
+/// conference's key starts with a character that no room name can contain.
+/// </summary>
 internal static class ConferenceKey
 {
     public static string Of(string conference) => RoomTraits.Of(RoomKind.Conference).KeyOf(conference);

@@ -3,31 +3,42 @@ namespace ActorCluster.Conferences;
 /// <summary>The settings of a conference. By default, anyone may join at any time.</summary>
 public sealed record ConferencePlan
 {
-    /// <summary>When it opens; hosts may come before, and open it. Null: at once.</summary>
+    /// <summary>
+    /// When the conference opens; null (the default) for at once. Hosts may join earlier, and may open it early.
+    /// </summary>
     public DateTimeOffset? Starts { get; init; }
 
-    /// <summary>How many people are expected, 0 to <see cref="PeopleMax"/>; 0 for unknown.</summary>
+    /// <summary>
+    /// The expected number of participants, 0 to <see cref="PeopleMax"/>; 0 (the default) for unknown. Placement
+    /// reserves media server capacity for them.
+    /// </summary>
     public int Expected { get; init; }
 
-    /// <summary>What people may send.</summary>
+    /// <summary>The media that participants may send; all kinds by default.</summary>
     public MediaKinds Media { get; init; } = MediaKinds.All;
 
     /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
     public bool HasLobby { get; init; }
 
-    /// <summary>Whether only hosts and those whom they bring on stage can send. Everybody else is the audience.</summary>
+    /// <summary>
+    /// Whether only hosts and those whom they bring on stage can send. All others are the audience.
+    /// </summary>
     public bool IsWebinar { get; init; }
 
-    /// <summary>The maximum number of simultaneous participants, 1 to 1,000.</summary>
+    /// <summary>The maximum number of simultaneous participants, 1 to 1,000 (the default).</summary>
     public int PeopleMax { get; init; } = Conference.PeopleMax;
 
-    /// <summary>What is wrong with it, null for nothing.</summary>
-    internal string? Fault() =>
-        PeopleMax is < 1 or > Conference.PeopleMax
-            ? $"A conference is for 1 to {Conference.PeopleMax} people, not for {PeopleMax}."
-        : Expected < 0 || Expected > PeopleMax ? $"{Expected} people are expected, but 0 to {PeopleMax} may come."
-        : (Media & ~MediaKinds.All) != 0 ? $"Media {(int)Media} is no combination of audio, camera and screen."
-        : Starts is { } starts && starts < DateTimeOffset.UnixEpoch
-            ? $"It cannot start at {starts:O}; give a time after 1970."
-        : null;
+    /// <summary>Returns the message for the first invalid setting, or null if the plan is valid.</summary>
+    internal string? Fault()
+    {
+        if (PeopleMax is < 1 or > Conference.PeopleMax)
+            return $"A conference is for 1 to {Conference.PeopleMax} people, not for {PeopleMax}.";
+        if (Expected < 0 || Expected > PeopleMax)
+            return $"{Expected} people are expected, but 0 to {PeopleMax} may come.";
+        if ((Media & ~MediaKinds.All) != 0)
+            return $"Media {(int)Media} is no combination of audio, camera and screen.";
+        if (Starts is { } starts && starts < DateTimeOffset.UnixEpoch)
+            return $"It cannot start at {starts:O}; give a time after 1970.";
+        return null;
+    }
 }

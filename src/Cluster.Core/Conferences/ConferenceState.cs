@@ -3,14 +3,14 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>All that a conference knows, for snapshots and for those who ask.</summary>
-/// <param name="MadeBy">Who made it; empty if that user was erased.</param>
-/// <param name="Plan">What it is to be like.</param>
-/// <param name="IsStarted">A host has opened it.</param>
-/// <param name="IsLocked">No stranger may come in.</param>
-/// <param name="HasEnded">Until a host schedules it again.</param>
-/// <param name="People">Whom it knows, the earliest first.</param>
-/// <param name="Media">Where its audio and video are.</param>
+/// <summary>An immutable copy of a conference's state, for snapshots and for replies to queries.</summary>
+/// <param name="MadeBy">The user who created the conference; empty if that user was erased.</param>
+/// <param name="Plan">The conference's settings.</param>
+/// <param name="IsStarted">Whether a host has opened the conference.</param>
+/// <param name="IsLocked">Whether users who were not admitted before are kept out.</param>
+/// <param name="HasEnded">Whether the conference has ended. A host may schedule it again.</param>
+/// <param name="People">The users whom the conference knows, the earliest first.</param>
+/// <param name="Media">The conference's media server.</param>
 internal sealed record ConferenceState(
     string MadeBy,
     ConferencePlan Plan,
@@ -21,57 +21,67 @@ internal sealed record ConferenceState(
     MediaPlace Media
 ) : IPagedState
 {
-    /// <summary>The rest of a frame is for the plan and for the reason of the placement, which names every node.</summary>
+    /// <summary>
+    /// The bytes that a page's participants may take. The rest of a frame is for the plan and for the placement's
+    /// reason, which names every node.
+    /// </summary>
     private const int PageBytes = FrameBudget.Bytes - 30_000;
 
     /// <inheritdoc cref="Conference.IsPinned" />
     public bool IsPinned { get; init; }
 
-    /// <summary>The event that opened it again; 0 in its first meeting.</summary>
+    /// <summary>The sequence number of the event that reopened the conference; 0 in its first meeting.</summary>
     public long MeetingFrom { get; init; }
 
-    /// <summary>The event that last revoked the guest links, or 0. Only links that were made with this number are valid.</summary>
+    /// <summary>
+    /// The sequence number of the event that last revoked the guest links, or 0. Only links that carry this number are
+    /// valid.
+    /// </summary>
     public long LinkGeneration { get; init; }
 
     public string Next { get; init; } = "";
 
-    /// <summary>The people of a page, by name, and the position of the next page.</summary>
-    public static (List<Person> People, string Next) PageOf(IEnumerable<Person> people, string after)
+    /// <summary>
+    /// Returns the participants after a name that fit into one frame, sorted by name, and the next page's cursor, which
+    /// is empty after the last page.
+    /// </summary>
+    public static (List<Person> People, string Next) PageOf(IEnumerable<Person> participants, string after)
     {
-        var rest = people
-            .Where(person => string.CompareOrdinal(person.Name, after) > 0)
-            .OrderBy(person => person.Name, StringComparer.Ordinal)
+        var rest = participants
+            .Where(participant => string.CompareOrdinal(participant.Name, after) > 0)
+            .OrderBy(participant => participant.Name, StringComparer.Ordinal)
             .ToList();
         var bytes = 0;
-        var page = rest.TakeWhile((person, i) => (bytes += SizeOf(person)) <= PageBytes || i == 0).ToList();
+        var page = rest.TakeWhile((participant, i) => (bytes += SizeOf(participant)) <= PageBytes || i == 0).ToList();
         return (page, page.Count < rest.Count ? page[^1].Name : "");
     }
 
     public IPagedState With(IPagedState nextPage) =>
         this with
         {
-            People = [.. People.Concat(((ConferenceState)nextPage).People).OrderBy(person => person.Since)],
+            People = [.. People.Concat(((ConferenceState)nextPage).People).OrderBy(participant => participant.Since)],
             Next = nextPage.Next,
         };
 
-    public Person? Find(string user) => People.FirstOrDefault(person => person.Name == user);
+    public Person? Find(string user) => People.FirstOrDefault(participant => participant.Name == user);
 
-    /// <summary>The media server that a participant uses; null while that is not decided.</summary>
+    /// <summary>Returns the media server that a participant uses; null while that is not decided.</summary>
     public MediaPlace? ServerOf(string user) => Media.For(Find(user));
 
-    private static int SizeOf(Person person) =>
+    private static int SizeOf(Person participant) =>
         FrameBudget.OfText(
-            person.Name.Length
-                + (person.Zone?.Length ?? 0)
-                + (person.Server is { } on ? on.Node.Length + on.Reason.Length : 0)
+            participant.Name.Length
+                + (participant.Zone?.Length ?? 0)
+                + (participant.Server is { } server ? server.Node.Length + server.Reason.Length : 0)
         );
 }
 
+/// <summary>Reads a conference's state from a <see cref="MembershipStatus"/>.</summary>
 internal static class ConferenceStandings
 {
-    extension(MembershipStatus standing)
+    extension(MembershipStatus membership)
     {
-        /// <summary>What the user may know of the conference; null for nothing.</summary>
-        public ConferenceState? Conference => standing.State as ConferenceState;
+        /// <summary>The part of the conference's state that the user may see; null if they may see nothing.</summary>
+        public ConferenceState? Conference => membership.State as ConferenceState;
     }
 }

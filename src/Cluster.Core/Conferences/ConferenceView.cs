@@ -6,8 +6,8 @@ namespace ActorCluster.Conferences;
 /// <param name="IsLocked">Whether new users are kept out.</param>
 /// <param name="HasEnded">Whether the conference has ended, and was not scheduled again.</param>
 /// <param name="People">The participants, the earliest first.</param>
-/// <param name="Waiting">Names of those who wait to be let in, the earliest first.</param>
-/// <param name="Hosts">Names of its hosts, whether they are in it or not.</param>
+/// <param name="Waiting">The names of the users who wait to be admitted, the earliest first.</param>
+/// <param name="Hosts">The names of the hosts, whether they are present or not.</param>
 public sealed record ConferenceView(
     long Seq,
     ConferencePlan Plan,
@@ -18,7 +18,9 @@ public sealed record ConferenceView(
     IReadOnlyList<string> Hosts
 )
 {
-    /// <summary>Its hosts want audio and video to stay on the node where they are.</summary>
+    /// <summary>
+    /// Whether a host has asked to keep audio and video on their current node; see <see cref="ConferenceAct.Pin"/>.
+    /// </summary>
     public bool IsPinned { get; init; }
 
     internal static ConferenceView Of(ConferenceState state, long seq) =>
@@ -47,9 +49,9 @@ public sealed record ConferencePerson(string Name, bool IsHost, bool IsMuted, bo
     /// <summary>Whether the participant is in the audience of a webinar, and cannot send.</summary>
     public bool IsInAudience { get; init; }
 
-    internal static ConferencePerson Of(Person person, ConferenceState state) =>
-        new(person.Name, person.IsHost, person.IsMuted, person.HasHandUp, person.Sends)
+    internal static ConferencePerson Of(Person participant, ConferenceState state) =>
+        new(participant.Name, participant.IsHost, participant.IsMuted, participant.HasHandUp, participant.Sends)
         {
-            IsInAudience = !Webinar.MaySend(state.Plan, person),
+            IsInAudience = !Webinar.MaySend(state.Plan, participant),
         };
 }

@@ -14,10 +14,10 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>Conferences, and this node's media server if it has one.</summary>
+/// <summary>Starts the conferences' shard region, and hosts media rooms if this node has a media server.</summary>
 /// <param name="node">The node's state.</param>
-/// <param name="rooms">What all kinds of rooms share.</param>
-/// <param name="tell">Sends a room a message that is not answered.</param>
+/// <param name="rooms">The services that all kinds of rooms share.</param>
+/// <param name="tell">Sends a one-way message to a room.</param>
 internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Action<IEntityMessage> tell)
     : RoomKindFeature(node, rooms, ConferenceRegion.TypeName)
 {
@@ -27,7 +27,7 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
         new("placement", 2, store => PlacementSchema.ForRelays(store)),
     ];
 
-    private volatile MediaKeeper? _media;
+    private volatile MediaKeeper? _mediaKeeper;
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
@@ -42,22 +42,22 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
         if (
             Plan is not null
             && context.Services.GetService<IMediaServer>() is { } server and not JanusMediaServer { IsOn: false }
-            && context.Services.GetService<IMediaRooms>() is { } places
+            && context.Services.GetService<IMediaRooms>() is { } placement
         )
         {
-            ServeMedia(context, membership, server, places);
+            ServeMedia(context, membership, server, placement);
         }
         return Task.CompletedTask;
     }
 
-    /// <summary>Moves its media rooms to other nodes.</summary>
-    public override Task StopServingAsync() => _media?.LeaveAsync() ?? Task.CompletedTask;
+    /// <summary>Moves this node's media rooms to other nodes.</summary>
+    public override Task StopServingAsync() => _mediaKeeper?.LeaveAsync() ?? Task.CompletedTask;
 
     protected override Task<IActorRef> StartAsync(NodeContext context, RegionPlan plan)
     {
-        // There is none in an application without AddClusterServices.
-        var media = context.Services.GetService<IMediaRooms>() is { } places
-            ? new ConferenceMedia(places, life => Node.AddressOf(life) is not null)
+        // An application that does not call AddClusterServices has no media placement.
+        var media = context.Services.GetService<IMediaRooms>() is { } placement
+            ? new ConferenceMedia(placement, incarnationId => Node.AddressOf(incarnationId) is not null)
             : null;
         return ConferenceRegion.StartAsync(
             context.System,
@@ -69,13 +69,13 @@ internal sealed class ConferencesFeature(NodeState node, RoomServices rooms, Act
         );
     }
 
-    private void ServeMedia(NodeContext context, MembershipAgent membership, IMediaServer server, IMediaRooms places)
+    private void ServeMedia(NodeContext context, MembershipAgent membership, IMediaServer server, IMediaRooms placement)
     {
         var log = context.Services.GetRequiredService<ILogger<MediaKeeper>>();
         var peers = new RelayPeers(Node, membership.Self.Id, tell, log);
-        var keeper = _media = new MediaKeeper(
+        var keeper = _mediaKeeper = new MediaKeeper(
             server,
-            places,
+            placement,
             Rooms.Host,
             tell,
             peers,

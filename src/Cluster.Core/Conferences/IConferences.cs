@@ -4,15 +4,26 @@ namespace ActorCluster.Conferences;
 
 /// <summary>Provides access to the cluster's conferences, on whichever node they run. Thread-safe.</summary>
 /// <remarks>
-/// Conference and user names have 1 to 64 characters and no control characters. Each
-/// call ends with a reply, whose effect is on stable storage, or with a <see cref="ChatRoomException"/> that says whether the
-/// command may have taken effect. Cancelling stops only the wait.
+/// Conference and user names have 1 to 64 characters and no control characters. A command returns once its effect is on
+/// stable storage. If the conference rejects it, <see cref="RoomReply.Refusal"/> has the reason. A call is retried for
+/// <c>Cluster:Limits:AskTimeout</c> (5 seconds by default), and then throws a <see cref="ChatRoomException"/> that says
+/// whether the command may have taken effect. Cancelling stops the wait; the command may still take effect.
 /// </remarks>
 public interface IConferences
 {
-    /// <summary>Creates a conference with the user as its host. For a host of one that has ended, it begins a new meeting.</summary>
+    /// <summary>
+    /// Creates a conference with the user as its host. If the conference has ended and the user is one of its hosts,
+    /// begins a new meeting in it.
+    /// </summary>
+    /// <param name="conference">The conference's name.</param>
+    /// <param name="host">The user who becomes a host. They do not join yet.</param>
+    /// <param name="plan">The settings; null (the default) for a conference that anyone may join at any time.</param>
+    /// <param name="cancel">Stops the wait; the command may still take effect.</param>
     /// <returns>The meeting's first sequence number; rejected if the name is in use.</returns>
-    /// <exception cref="ChatRoomException">No reply arrived.</exception>
+    /// <exception cref="ChatRoomException">
+    /// No reply arrived in time. <see cref="ChatRoomException.MayHaveTakenEffect"/> says whether a change may have been
+    /// stored.
+    /// </exception>
     /// <exception cref="ArgumentException">A name or the plan is invalid.</exception>
     Task<RoomReply> ScheduleAsync(
         string conference,
@@ -22,11 +33,12 @@ public interface IConferences
     );
 
     /// <summary>
-    /// Adds the user to the conference until they leave. A conference that does not exist is created, with the user as its host.
+    /// Adds the user to the conference until they leave. A conference that does not exist is created, with the user as
+    /// its host.
     /// </summary>
     /// <returns>
-    /// The sequence number of the join, or <see cref="RoomRefusal.Waiting"/> while the user waits to be admitted. In that case,
-    /// join again at least every 10 s.
+    /// The sequence number of the join, or <see cref="RoomRefusal.Waiting"/> while the user waits to be admitted. In
+    /// that case, join again at least every 10 s.
     /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> JoinAsync(string conference, string user, CancellationToken cancel = default);
@@ -48,13 +60,17 @@ public interface IConferences
     );
 
     /// <summary>Performs an action on behalf of the user.</summary>
-    /// <param name="conference">The conference.</param>
+    /// <param name="conference">The conference's name.</param>
     /// <param name="user">The acting user. A host does not have to be present.</param>
     /// <param name="act">The action.</param>
     /// <param name="whom">The target user; null for the acting user, or if the action applies to everyone.</param>
-    /// <param name="sends">With <see cref="ConferenceAct.Send"/>.</param>
-    /// <param name="cancel">Stops only the wait.</param>
-    /// <returns>The action's sequence number, or 0 if nothing changed; rejected if the user is not allowed to perform it.</returns>
+    /// <param name="sends">
+    /// With <see cref="ConferenceAct.Send"/>: the media that the user sends from now on; none by default.
+    /// </param>
+    /// <param name="cancel">Stops the wait; the command may still take effect.</param>
+    /// <returns>
+    /// The action's sequence number, or 0 if nothing changed; rejected if the user is not allowed to perform it.
+    /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> DoAsync(
         string conference,
@@ -70,11 +86,13 @@ public interface IConferences
     Task<ConferenceView?> ViewAsync(string conference, CancellationToken cancel = default);
 
     /// <summary>
-    /// Streams a conference's events in order and without gaps, even while it moves to another node. The stream ends when it is
-    /// cancelled.
+    /// Streams a conference's events in order and without gaps, even while it moves to another node. The stream ends
+    /// when it is cancelled.
     /// </summary>
-    /// <param name="conference">The conference.</param>
-    /// <param name="after">The sequence number after which to continue; 0 streams all events, and null starts now.</param>
+    /// <param name="conference">The conference's name.</param>
+    /// <param name="after">
+    /// The sequence number after which to continue: 0 for all events, or null (the default) for new events only.
+    /// </param>
     /// <param name="cancel">Ends the stream, as leaving the loop does.</param>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     IAsyncEnumerable<ConferenceEntry> ListenAsync(
@@ -93,7 +111,10 @@ public interface IConferences
         CancellationToken cancel = default
     ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
-    /// <summary>Posts a message of the server, which has no user, to the conference's chat.</summary>
+    /// <summary>
+    /// Posts a system message, which has no user, to the conference's chat. <paramref name="once"/> is the idempotency
+    /// key, as in <see cref="IChatRooms.SayAsync"/>.
+    /// </summary>
     /// <returns>The message's sequence number; rejected if the conference does not exist or has ended.</returns>
     Task<RoomReply> PostSystemMessageAsync(
         string conference,
@@ -102,7 +123,9 @@ public interface IConferences
         CancellationToken cancel = default
     ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
-    /// <summary>Moves the start of a conference, on behalf of a host; null opens it at once.</summary>
+    /// <summary>
+    /// Changes the start time of a conference on behalf of a host. A null time opens the conference at once.
+    /// </summary>
     /// <returns>The sequence number of the change, or 0 if nothing changed.</returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> RescheduleAsync(
@@ -112,13 +135,20 @@ public interface IConferences
         CancellationToken cancel = default
     ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
-    /// <summary>Makes a link by which people without an account can come to the lobby, if the gateway allows guests.</summary>
-    /// <param name="conference">The conference.</param>
-    /// <param name="host">One of its hosts.</param>
-    /// <param name="expires">Within the next 90 days; by default after one day.</param>
+    /// <summary>
+    /// Creates a link with which users without an account can enter the lobby, if the gateway allows guests.
+    /// </summary>
+    /// <param name="conference">The conference's name.</param>
+    /// <param name="host">One of the conference's hosts.</param>
+    /// <param name="expires">When the link expires, within the next 90 days; by default after one day.</param>
     /// <param name="cancel">Stops the wait.</param>
-    /// <returns>The link's token. Anybody who has it can use it, until it expires or <see cref="ConferenceAct.RevokeLinks"/>.</returns>
-    /// <exception cref="ChatRoomException">The user is no host, the expiry is out of range, or no reply arrived.</exception>
+    /// <returns>
+    /// The link's token. Anyone who has it can use it until it expires or is revoked by
+    /// <see cref="ConferenceAct.RevokeLinks"/>.
+    /// </returns>
+    /// <exception cref="ChatRoomException">
+    /// The user is not a host, the expiry is out of range, or no reply arrived in time.
+    /// </exception>
     Task<string> CreateGuestLinkAsync(
         string conference,
         string host,
@@ -126,8 +156,13 @@ public interface IConferences
         CancellationToken cancel = default
     ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
 
-    /// <summary>Deletes a message of its chat, also after the end. Users can delete their own messages, and hosts any.</summary>
-    /// <returns>The sequence number of the change; rejected if there is no such message or the user may not.</returns>
+    /// <summary>
+    /// Deletes a message from the conference's chat, even after the conference has ended. Users can delete their own
+    /// messages, and hosts any message.
+    /// </summary>
+    /// <returns>
+    /// The sequence number of the change; rejected if there is no such message or the user may not delete it.
+    /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
     Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
         throw new NotSupportedException($"{GetType().Name} does not implement this member.");

@@ -1,21 +1,21 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>What a person in a conference sends.</summary>
+/// <summary>The kinds of media that a participant sends, or that a conference allows.</summary>
 [Flags]
 public enum MediaKinds
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No media.</summary>
     None = 0,
 
-    /// <summary>Sound.</summary>
+    /// <summary>Audio from a microphone.</summary>
     Audio = 1,
 
-    /// <summary>The picture of a camera.</summary>
+    /// <summary>Video from a camera.</summary>
     Camera = 2,
 
-    /// <summary>What is on the screen.</summary>
+    /// <summary>A shared screen.</summary>
     Screen = 4,
 
-    /// <summary>All of it.</summary>
+    /// <summary>Audio, camera and screen.</summary>
     All = Audio | Camera | Screen,
 }

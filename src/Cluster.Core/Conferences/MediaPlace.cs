@@ -1,16 +1,20 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>The node over which a conference's audio and video go.</summary>
-/// <param name="Node">Its name; empty for none.</param>
-/// <param name="Life">Of that node; 0 for none.</param>
-/// <param name="Reason">Why there, or why nowhere.</param>
+/// <summary>The node whose media server a conference or a participant uses, or the reason why there is none.</summary>
+/// <param name="Node">The node's name; empty for none.</param>
+/// <param name="Life">The id of the node's incarnation; 0 for none.</param>
+/// <param name="Reason">Why this node was chosen, or why no node was.</param>
 internal sealed record MediaPlace(string Node, long Life, string Reason)
 {
     public static readonly MediaPlace None = new("", 0, "");
 
-    /// <summary>Each participant is assigned to a media server of their own, which may be another one.</summary>
+    /// <summary>
+    /// Whether the conference uses media relays, so that each participant is assigned to a server individually.
+    /// </summary>
     public bool HasRelays { get; init; }
 
-    /// <summary>The server of a participant, if this is the conference's; null while that is not decided.</summary>
-    public MediaPlace? For(Person? person) => HasRelays ? person?.Server : this;
+    /// <summary>
+    /// Returns a participant's server, given that this is the conference's; null while that is not decided.
+    /// </summary>
+    public MediaPlace? For(Person? participant) => HasRelays ? participant?.Server : this;
 }

@@ -2,19 +2,23 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Media;
 
-/// <summary>A server by which a browser finds a way to the media server; one of <c>RTCConfiguration.iceServers</c>.</summary>
-/// <param name="Url">As <c>stun:stun.example.com</c> or <c>turn:turn.example.com?transport=udp</c>.</param>
-/// <param name="Username">Null for STUN.</param>
-/// <param name="Credential">Null for STUN.</param>
+/// <summary>
+/// A STUN or TURN server that helps a browser reach the media server: one entry of <c>RTCConfiguration.iceServers</c>.
+/// </summary>
+/// <param name="Url">
+/// The URL, such as <c>stun:stun.example.com</c> or <c>turn:turn.example.com?transport=udp</c>.
+/// </param>
+/// <param name="Username">The TURN user name; null for STUN.</param>
+/// <param name="Credential">The TURN password; null for STUN.</param>
 public sealed record IceServer(string Url, string? Username = null, string? Credential = null)
 {
-    // A relay ends with its credentials, so they outlive the meeting.
+    // A TURN relay ends when its credentials expire, so they must outlive the meeting.
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
 
-    /// <summary>Those of the settings, with credentials for this person.</summary>
-    internal static ImmutableArray<IceServer> For(MediaOptions options, string person, DateTimeOffset now)
+    /// <summary>Returns the configured servers, with TURN credentials for one user.</summary>
+    internal static ImmutableArray<IceServer> For(MediaOptions options, string user, DateTimeOffset now)
     {
-        var turn = TurnCredentials.For(person, options.TurnSecret, now + s_lifetime);
+        var turn = TurnCredentials.For(user, options.TurnSecret, now + s_lifetime);
         return
         [
             .. options.IceServerList.Select(url =>

@@ -11,21 +11,23 @@ public sealed class MediaException(MediaFailure kind, string message, Exception?
     public MediaFailure Kind { get; } = kind;
 }
 
-/// <summary>Why a request to a media server failed.</summary>
+/// <summary>The reason why a request to a media server failed.</summary>
 public enum MediaFailure
 {
     /// <summary>The request can never succeed; fix it.</summary>
     Refused,
 
-    /// <summary>The room, the participant's connection or the stream does not exist, or no longer does; create it again.</summary>
+    /// <summary>
+    /// The room, the participant's connection or the stream does not exist, or no longer does; create it again.
+    /// </summary>
     NotThere,
 
     /// <summary>A limit was reached and nothing changed. Retry after a participant has left.</summary>
     Full,
 
     /// <summary>
-    /// The server is unavailable or did not respond in time, so the request may have taken effect. Retry later, or use another
-    /// node's server.
+    /// The server is unavailable or did not respond in time, so the request may have taken effect. Retry later, or use
+    /// another node's server.
     /// </summary>
     Unavailable,
 }

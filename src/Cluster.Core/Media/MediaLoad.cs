@@ -1,15 +1,18 @@
 namespace ActorCluster.Media;
 
-/// <summary>What conferences cost a media server. It grows with senders times receivers, not with people.</summary>
+/// <summary>
+/// Estimates a media server's load in units, of which one is about 0.085 % of a core. The load grows with senders times
+/// receivers, not with the number of participants.
+/// </summary>
 internal static class MediaLoad
 {
-    /// <summary>Units that a core carries at 70 %.</summary>
+    /// <summary>The units that use 70 % of one core.</summary>
     public const int PerCore = 825;
 
     private const int PerConnection = 10;
 
-    /// <param name="connections">Connections of people, each way.</param>
-    /// <param name="forwarded">What is sent on, once for each who receives it.</param>
+    /// <param name="connections">The number of peer connections, sending and receiving.</param>
+    /// <param name="forwarded">The kind of each forwarded stream, once for each of its receivers.</param>
     public static int Of(int connections, IEnumerable<MediaKind> forwarded) =>
         (PerConnection * connections) + forwarded.Sum(Of);
 

@@ -1,11 +1,11 @@
 namespace ActorCluster.Media;
 
-/// <summary>What rooms and people may be called.</summary>
+/// <summary>Validates the names of media rooms and participants.</summary>
 internal static class MediaNames
 {
     private const int CharactersMax = 200;
 
-    /// <exception cref="MediaException">One is not as it should be.</exception>
+    /// <exception cref="MediaException">A name is null, empty or too long, or has a control character.</exception>
     public static void Check(params ReadOnlySpan<string> names)
     {
         foreach (var name in names)
@@ -13,7 +13,8 @@ internal static class MediaNames
             if (name is null || name.Length is 0 or > CharactersMax || name.Any(char.IsControl))
                 throw new MediaException(
                     MediaFailure.Refused,
-                    $"A name has {name?.Length ?? 0} characters, or one that cannot be seen; give 1 to {CharactersMax}, none of them a control character."
+                    $"A name has {name?.Length ?? 0} characters, or one that cannot be seen; "
+                        + $"give 1 to {CharactersMax}, none of them a control character."
                 );
         }
     }

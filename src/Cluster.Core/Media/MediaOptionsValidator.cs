@@ -3,7 +3,7 @@ using System.Net;
 
 namespace ActorCluster.Media;
 
-/// <summary>Says of each media setting that cannot be: key, value and mend.</summary>
+/// <summary>Validates <see cref="MediaOptions"/>. Each error message names the key, its value and the fix.</summary>
 internal static class MediaOptionsValidator
 {
     public const int PortMin = 1024;
@@ -11,19 +11,27 @@ internal static class MediaOptionsValidator
     public static IEnumerable<string> Faults(MediaOptions options)
     {
         if (options.Janus.Length > 0 && options.Sockets.Length > 0)
-            yield return $"Cluster:Media has both Janus ({options.Janus}) and Sockets ({options.Sockets}); a node has one media server. Remove one.";
+            yield return $"Cluster:Media has both Janus ({options.Janus}) and Sockets ({options.Sockets}); "
+                + "a node has one media server. Remove one.";
         if (options.Sockets.Length > 0 && options.Secret.Length == 0)
-            yield return "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has as api_secret, admin_secret and admin_key.";
+            yield return "Cluster:Media:Secret is empty; give what the Janus behind Cluster:Media:Sockets has "
+                + "as api_secret, admin_secret and admin_key.";
         if (options.PublicAddress.Length > 0 && !IsAddress(options.PublicAddress))
-            yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; give an IP address at which browsers reach this machine, for example 203.0.113.7. Janus takes no media at 127.0.0.1.";
+            yield return $"Cluster:Media:PublicAddress is '{options.PublicAddress}'; "
+                + "give an IP address at which browsers reach this machine, for example 203.0.113.7. "
+                + "Janus takes no media at 127.0.0.1.";
         if (!TryReadPorts(options.UdpPorts, out _))
-            yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; give the first and the last port, {PortMin} to 65535, for example 20000-40000.";
-        foreach (var fault in options.RelayAddress.Length > 0 ? RelayFaults(options) : [])
-            yield return fault;
+            yield return $"Cluster:Media:UdpPorts is '{options.UdpPorts}'; "
+                + $"give the first and the last port, {PortMin} to 65535, for example 20000-40000.";
+        foreach (var error in options.RelayAddress.Length > 0 ? FindRelayErrors(options) : [])
+            yield return error;
         foreach (var url in options.IceServerList.Where(url => !IsIceServer(url)))
-            yield return $"Cluster:Media:IceServers has '{url}'; give stun: or turn: and a host, for example turn:turn.example.com:3478.";
+            yield return $"Cluster:Media:IceServers has '{url}'; "
+                + "give stun: or turn: and a host, for example turn:turn.example.com:3478.";
         if (options.TurnSecret.Length == 0 && options.IceServerList.Any(IceServer.IsTurn))
-            yield return "Cluster:Media:TurnSecret is empty; give the secret that the TURN servers of Cluster:Media:IceServers have (coturn: static-auth-secret).";
+            yield return "Cluster:Media:TurnSecret is empty; "
+                + "give the secret that the TURN servers of Cluster:Media:IceServers have "
+                + "(coturn: static-auth-secret).";
     }
 
     public static bool TryReadPorts(string text, out (int First, int Last) ports)
@@ -35,24 +43,27 @@ internal static class MediaOptionsValidator
         return ports.First >= PortMin && ports.First < ports.Last && ports.Last <= 65535;
     }
 
-    private static IEnumerable<string> RelayFaults(MediaOptions options)
+    private static IEnumerable<string> FindRelayErrors(MediaOptions options)
     {
         if (!IsAddress(options.RelayAddress) && options.RelayAddress is not ("127.0.0.1" or "::1"))
-            yield return $"Cluster:Media:RelayAddress is '{options.RelayAddress}'; give an IP address of this machine, for example 10.8.0.2.";
+            yield return $"Cluster:Media:RelayAddress is '{options.RelayAddress}'; "
+                + "give an IP address of this machine, for example 10.8.0.2.";
         if (!TryReadPorts(options.RelayPorts, out var relay) || relay.Last - relay.First < 2)
-            yield return $"Cluster:Media:RelayPorts is '{options.RelayPorts}'; give three ports or more from {PortMin} on, for example 40001-44000.";
+            yield return $"Cluster:Media:RelayPorts is '{options.RelayPorts}'; "
+                + $"give three ports or more from {PortMin} on, for example 40001-44000.";
         else if (
             TryReadPorts(options.UdpPorts, out var browsers)
             && relay.First <= browsers.Last
             && browsers.First <= relay.Last
         )
-            yield return $"Cluster:Media:RelayPorts ({options.RelayPorts}) overlaps Cluster:Media:UdpPorts ({options.UdpPorts}); change one.";
+            yield return $"Cluster:Media:RelayPorts ({options.RelayPorts}) "
+                + $"overlaps Cluster:Media:UdpPorts ({options.UdpPorts}); change one.";
     }
 
     private static bool TryReadPort(string text, out int port) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port);
 
-    // "1" would be 0.0.0.1 to the parser; only what is written as it is read is meant.
+    // The parser would read "1" as 0.0.0.1, so only an address in its canonical form is accepted.
     private static bool IsAddress(string text) =>
         IPAddress.TryParse(text, out var address)
         && address.ToString().Equals(text, StringComparison.OrdinalIgnoreCase)

@@ -6,8 +6,8 @@ namespace ActorCluster.Media;
 public readonly record struct MediaStream(string Person, MediaKind Kind)
 {
     /// <summary>
-    /// Streams that one person may receive. A browser's answer has up to 850 characters for each, and must stay within
-    /// <see cref="SessionDescription.CharactersMax"/>.
+    /// The maximum number of streams that one participant may receive. A browser's SDP answer has up to 850 characters
+    /// for each, and must stay within <see cref="SessionDescription.CharactersMax"/>.
     /// </summary>
     internal const int ReceivedMax = 60;
 
@@ -18,7 +18,7 @@ public readonly record struct MediaStream(string Person, MediaKind Kind)
         );
 }
 
-/// <summary>What a stream shows or lets hear. A person sends at most one of each.</summary>
+/// <summary>The content of a stream. A participant sends at most one stream of each kind.</summary>
 public enum MediaKind
 {
     /// <summary>The participant's microphone.</summary>
@@ -31,7 +31,9 @@ public enum MediaKind
     Screen,
 }
 
-/// <summary>A person has up to two connections to a room.</summary>
+/// <summary>
+/// The direction of a connection. A participant has up to one connection to a room in each direction.
+/// </summary>
 public enum MediaWay
 {
     /// <summary>The connection over which the participant sends.</summary>

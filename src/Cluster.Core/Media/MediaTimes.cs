@@ -1,8 +1,8 @@
 namespace ActorCluster.Media;
 
-/// <summary>How long calls of a media server may take.</summary>
+/// <summary>The time limits of an <see cref="IMediaServer"/>.</summary>
 public static class MediaTimes
 {
-    /// <summary>Every call has ended by then.</summary>
+    /// <summary>The time within which every call returns or throws: 5 seconds.</summary>
     public static readonly TimeSpan CallMax = TimeSpan.FromSeconds(5);
 }

@@ -3,10 +3,14 @@ using System.Text;
 
 namespace ActorCluster.Media;
 
-/// <summary>An SDP offer or answer of a browser, after a look at every line.</summary>
-/// <param name="Text">What the server may see: as it came, but with candidates in words of our own.</param>
-/// <param name="Session">The same for all offers of one <c>RTCPeerConnection</c>.</param>
-/// <param name="Sections">Type (<c>audio</c> or <c>video</c>) and <c>mid</c> of each media section.</param>
+/// <summary>A browser's SDP offer or answer, validated line by line.</summary>
+/// <param name="Text">
+/// The text to pass to the media server: the original, with its ICE candidates filtered and rebuilt.
+/// </param>
+/// <param name="Session">
+/// The origin's user name and session id, which are the same in all offers of one <c>RTCPeerConnection</c>.
+/// </param>
+/// <param name="Sections">The type (<c>audio</c> or <c>video</c>) and <c>mid</c> of each media section.</param>
 internal sealed record SessionDescription(
     string Text,
     string Session,
@@ -15,17 +19,18 @@ internal sealed record SessionDescription(
 {
     public const int CharactersMax = 60_000;
 
-    /// <exception cref="MediaException">It is no such thing, or too long.</exception>
+    /// <exception cref="MediaException">The text is not a valid session description, or is too long.</exception>
     public static SessionDescription Read(string sdp, Candidates candidates)
     {
         if (sdp.Length > CharactersMax)
-            throw Fault(
+            throw Invalid(
                 $"has {sdp.Length:N0} characters; {CharactersMax:N0} are allowed. Offer fewer codecs or streams"
             );
         if (!sdp.StartsWith("v=0\r\n", StringComparison.Ordinal) && !sdp.StartsWith("v=0\n", StringComparison.Ordinal))
-            throw Fault("does not begin with v=0. Send what RTCPeerConnection gives");
+            throw Invalid("does not begin with v=0. Send what RTCPeerConnection gives");
 
-        var (kept, session) = (new StringBuilder(sdp.Length), "");
+        var output = new StringBuilder(sdp.Length);
+        var session = "";
         var sections = ImmutableArray.CreateBuilder<(string Type, string Mid)>();
         foreach (var line in sdp.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.TrimEnd('\r')))
         {
@@ -35,8 +40,8 @@ internal sealed record SessionDescription(
                 || line[1] != '='
                 || line.Any(c => c is < ' ' or > '~')
             )
-                throw Fault("has a line that is none of SDP");
-            var sent = line;
+                throw Invalid("has a line that is none of SDP");
+            var outputLine = line;
             if (line.StartsWith("o=", StringComparison.Ordinal))
                 session = string.Join(' ', line.Split(' ').Take(2));
             else if (line.StartsWith("m=", StringComparison.Ordinal))
@@ -44,34 +49,36 @@ internal sealed record SessionDescription(
             else if (line.StartsWith("a=mid:", StringComparison.Ordinal) && sections.Count > 0)
                 sections[^1] = (sections[^1].Type, line["a=mid:".Length..]);
             else if (line.StartsWith("a=candidate:", StringComparison.OrdinalIgnoreCase))
-                sent = candidates.Take(line[2..]) is { } candidate ? "a=" + candidate : "";
+                outputLine = candidates.Take(line[2..]) is { } candidate ? "a=" + candidate : "";
             else if (line.StartsWith("a=remote-candidates", StringComparison.OrdinalIgnoreCase))
-                sent = "";
-            if (sent.Length > 0)
-                kept.Append(sent).Append("\r\n");
+                outputLine = "";
+            if (outputLine.Length > 0)
+                output.Append(outputLine).Append("\r\n");
         }
         if (session.Length == 0 || sections.Count == 0)
-            throw Fault("has no origin or no media section");
+            throw Invalid("has no origin or no media section");
         if (sections.Any(s => s.Mid.Length == 0) || sections.DistinctBy(s => s.Mid).Count() < sections.Count)
-            throw Fault("has a media section without a mid of its own");
-        return new(kept.ToString(), session, sections.ToImmutable());
+            throw Invalid("has a media section without a mid of its own");
+        return new(output.ToString(), session, sections.ToImmutable());
     }
 
-    /// <summary>What each section is, by its <c>mid</c>.</summary>
+    /// <summary>Pairs each section's <c>mid</c> with the kind that the client has given for it.</summary>
     /// <exception cref="MediaException">The kinds do not fit the sections.</exception>
     public ImmutableArray<(string Mid, MediaKind Kind)> Name(IReadOnlyList<MediaKind> kinds)
     {
         if (kinds.Count != Sections.Length)
-            throw Fault($"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Give one for each");
+            throw Invalid(
+                $"has {Sections.Length} media sections, and {kinds.Count} kinds were given. Give one for each"
+            );
         for (var i = 0; i < kinds.Count; i++)
         {
             if (!Enum.IsDefined(kinds[i]) || Sections[i].Type != (kinds[i] == MediaKind.Audio ? "audio" : "video"))
-                throw Fault($"has {Sections[i].Type} in section {i + 1}, which cannot be {kinds[i]}");
+                throw Invalid($"has {Sections[i].Type} in section {i + 1}, which cannot be {kinds[i]}");
         }
         return [.. Sections.Select((section, i) => (section.Mid, kinds[i]))];
     }
 
-    /// <summary>The format of what is sent after an answer.</summary>
+    /// <summary>Returns the RTP format that an SDP answer has negotiated.</summary>
     public static RtpFormat FormatOf(string answer) =>
         new(
             answer.Contains("\na=simulcast:", StringComparison.Ordinal),
@@ -79,7 +86,9 @@ internal sealed record SessionDescription(
             ExtensionId(answer, "urn:3gpp:video-orientation")
         );
 
-    /// <summary>From a line such as <c>a=extmap:1/recvonly URI</c>.</summary>
+    /// <summary>
+    /// Reads an RTP header extension's id from a line such as <c>a=extmap:1/recvonly URI</c>; 0 if there is none.
+    /// </summary>
     private static int ExtensionId(string sdp, string uri) =>
         sdp.Split('\n')
             .Where(line =>
@@ -89,10 +98,15 @@ internal sealed record SessionDescription(
             .Select(line => int.TryParse(line.Split(':', '/', ' ')[1], out var id) ? id : 0)
             .FirstOrDefault();
 
-    private static string TypeOf(string line) =>
-        line.StartsWith("m=audio ", StringComparison.Ordinal) ? "audio"
-        : line.StartsWith("m=video ", StringComparison.Ordinal) ? "video"
-        : throw Fault("has a media section that is neither audio nor video. Leave data channels out");
+    private static string TypeOf(string line)
+    {
+        if (line.StartsWith("m=audio ", StringComparison.Ordinal))
+            return "audio";
+        if (line.StartsWith("m=video ", StringComparison.Ordinal))
+            return "video";
+        throw Invalid("has a media section that is neither audio nor video. Leave data channels out");
+    }
 
-    private static MediaException Fault(string what) => new(MediaFailure.Refused, $"The session description {what}.");
+    private static MediaException Invalid(string problem) =>
+        new(MediaFailure.Refused, $"The session description {problem}.");
 }

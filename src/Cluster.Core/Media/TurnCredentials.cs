@@ -4,17 +4,20 @@ using System.Text;
 
 namespace ActorCluster.Media;
 
-/// <summary>Name and password for a TURN server that shares a secret with the cluster (coturn: <c>use-auth-secret</c>). The server stores nothing.</summary>
-/// <param name="Username">When they end, in seconds since 1970, and a hash of the user's name.</param>
-/// <param name="Password">Proves that the name was made by somebody who knows the secret.</param>
+/// <summary>
+/// Time-limited credentials for a TURN server that shares a secret with the cluster (coturn: <c>use-auth-secret</c>).
+/// The TURN server stores nothing.
+/// </summary>
+/// <param name="Username">The expiry in Unix seconds, and a hash of the user's name.</param>
+/// <param name="Password">An HMAC of the user name, which proves that its issuer knows the secret.</param>
 internal readonly record struct TurnCredentials(string Username, string Password)
 {
-    public static TurnCredentials For(string person, string secret, DateTimeOffset until)
+    public static TurnCredentials For(string user, string secret, DateTimeOffset until)
     {
-        // coturn refuses names with a space, a quote or a backslash.
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(person)), 0, 16);
+        // The name is hashed, because coturn rejects names with a space, a quote or a backslash.
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)), 0, 16);
         var name = string.Create(CultureInfo.InvariantCulture, $"{until.ToUnixTimeSeconds()}:{hash}");
-        // SHA-1 is what TURN servers take; as a key for HMAC it is sound.
+        // TURN servers require HMAC-SHA1. The weaknesses of SHA-1 do not affect its use in an HMAC.
         return new(
             name,
             Convert.ToBase64String(HMACSHA1.HashData(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(name)))

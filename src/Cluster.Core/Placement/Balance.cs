@@ -2,23 +2,33 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Placement;
 
-/// <summary>Which conferences should leave a node. A move costs its people no picture, but each of them a new connection: it must be worth that.</summary>
+/// <summary>
+/// Selects the conferences that should move off a node. A move does not interrupt video, but every participant must
+/// reconnect, so the gain must outweigh that cost.
+/// </summary>
 internal static class Balance
 {
-    /// <summary>Below that load nobody gains anything by a move.</summary>
+    /// <summary>A node with a lower load is not rebalanced, because a move would gain nothing.</summary>
     public const double IdleBelow = 0.5;
 
-    /// <summary>By that share each move must lower the highest load.</summary>
+    /// <summary>The minimum fraction by which each move must lower the highest load.</summary>
     public const double GainLeast = 0.02;
 
-    /// <summary>What each person who is disturbed takes off the gain of a move: as much as a connection costs.</summary>
-    private const double UnitsPerDisturbed = 10;
+    /// <summary>
+    /// The cost of a move for each participant, in the units of <see cref="MediaUse"/>: that of one connection.
+    /// </summary>
+    private const double UnitsPerReconnect = 10;
 
-    /// <summary>All conferences of a node that drains, or whose media server is gone; of the fullest node those whose moves gain most; of others none.</summary>
-    /// <param name="incarnationId">Of the node.</param>
-    /// <param name="view">What there is.</param>
-    /// <param name="policy">Others than the default one may want what looks uneven here: they are left alone.</param>
-    /// <param name="staying">Conferences that are left where they are; null for none.</param>
+    /// <summary>
+    /// Returns the conferences that should leave a node: all if it is draining or its media server is gone, those whose
+    /// moves gain most if it is the most loaded node, and otherwise none.
+    /// </summary>
+    /// <param name="incarnationId">The node's incarnation.</param>
+    /// <param name="view">The current nodes and rooms.</param>
+    /// <param name="policy">
+    /// The placement policy. Only the default policy rebalances, because another may intend an uneven load.
+    /// </param>
+    /// <param name="staying">The conferences that must not move; null for none.</param>
     public static ImmutableArray<string> Leaving(
         long incarnationId,
         PlacementView view,
@@ -34,7 +44,7 @@ internal static class Balance
         if (policy != WeightedParticipants.Instance)
             return [];
 
-        // A conference on several servers moves single participants by itself.
+        // A conference on several servers is left out, because it moves single participants by itself.
         var rooms = movable
             .Where(room => !room.IsSpread)
             .Select(room => (Room: room, Units: room.UnitsOn(node, view.Now)))
@@ -47,37 +57,60 @@ internal static class Balance
         var leaving = ImmutableArray.CreateBuilder<string>();
         while (load >= IdleBelow && others.TrueForAll(o => o.Load <= load))
         {
-            var moves = rooms
-                .SelectMany(
-                    _ => others,
-                    (what, to) =>
-                        (
-                            What: what,
-                            To: to,
-                            Gain: load
-                                - Math.Max(load - (what.Units / node.Units), to.Load + (what.Units / to.Node.Units))
-                        )
-                )
-                .Select(m =>
-                    (m.What, m.To, m.Gain, Worth: m.Gain - (m.What.Room.MostPeople * UnitsPerDisturbed / node.Units))
-                )
-                .Where(m => m.Gain >= load * GainLeast && m.Worth > 0)
-                .OrderByDescending(m => m.Worth)
-                .ThenBy(m => m.To.Load);
-            var (best, target, _, _) = moves.FirstOrDefault(m =>
-                view.KeepsZone(m.What.Room, m.To.Node) && LinksCarry(m.What.Room, m.To.Node, view)
-            );
-            if (best.Room is null)
+            var best = rooms
+                .SelectMany(_ => others, (room, target) => EvaluateMove(room, target, node, load))
+                .Where(move => move.Gain >= load * GainLeast && move.NetGain > 0)
+                .OrderByDescending(move => move.NetGain)
+                .ThenBy(move => move.TargetLoad)
+                .FirstOrDefault(move =>
+                    view.KeepsZone(move.Room, move.Target) && LinksCanCarry(move.Room, move.Target, view)
+                );
+            if (best is null)
                 break;
             leaving.Add(best.Room.Conference);
-            rooms.Remove(best);
+            rooms.Remove((best.Room, best.Units));
             load -= best.Units / node.Units;
-            others[others.IndexOf(target)] = (target.Node, target.Load + (best.Units / target.Node.Units));
+            others[others.IndexOf((best.Target, best.TargetLoad))] = (
+                best.Target,
+                best.TargetLoad + (best.Units / best.Target.Units)
+            );
         }
         return leaving.ToImmutable();
     }
 
-    /// <summary>One that leaves for a node that it cannot reach gets a fuller one, and would be sent back from there.</summary>
-    private static bool LinksCarry(MediaRoom room, MediaNode to, PlacementView view) =>
+    private static Move EvaluateMove(
+        (MediaRoom Room, double Units) room,
+        (MediaNode Node, double Load) target,
+        MediaNode source,
+        double sourceLoad
+    )
+    {
+        var highestLoadAfter = Math.Max(
+            sourceLoad - (room.Units / source.Units),
+            target.Load + (room.Units / target.Node.Units)
+        );
+        var gain = sourceLoad - highestLoadAfter;
+        var reconnectCost = room.Room.MostPeople * UnitsPerReconnect / source.Units;
+        return new Move(room.Room, room.Units, target.Node, target.Load, gain, gain - reconnectCost);
+    }
+
+    /// <summary>
+    /// Returns whether the links between zones can carry a conference on the target node. If they cannot, the
+    /// conference would be placed on a fuller node, and be moved back from there.
+    /// </summary>
+    private static bool LinksCanCarry(MediaRoom room, MediaNode to, PlacementView view) =>
         view.OverloadedLink(to, room.Conference, ExpectedSize.OfPeopleIn(room, view.Now).People, room.Zones) is null;
+
+    /// <summary>
+    /// A possible move of a room. Its gain is how much the higher of the two nodes' loads falls, and its net gain is
+    /// that minus the cost of reconnecting.
+    /// </summary>
+    private sealed record Move(
+        MediaRoom Room,
+        double Units,
+        MediaNode Target,
+        double TargetLoad,
+        double Gain,
+        double NetGain
+    );
 }

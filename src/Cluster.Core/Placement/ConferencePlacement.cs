@@ -14,9 +14,9 @@ internal sealed class ConferencePlacement(IMediaRooms rooms) : IConferencePlacem
         {
             return await rooms.ExplainAsync(new PlacementRequest(conference, people)).ConfigureAwait(false);
         }
-        catch (StoreUnavailableException away)
+        catch (StoreUnavailableException cause)
         {
-            throw new IOException($"The database is unavailable: {away.Message}", away);
+            throw new IOException($"The database is unavailable: {cause.Message}", cause);
         }
     }
 }

@@ -1,13 +1,13 @@
 namespace ActorCluster.Placement;
 
-/// <summary>A node as placement sees it.</summary>
-/// <param name="IncarnationId">The id of its incarnation.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Zone">Its zone; empty for none.</param>
-/// <param name="Capacity">1 is a machine of two cores.</param>
-/// <param name="IsUp">It is a member.</param>
-/// <param name="Server">What it said last of its media server.</param>
-/// <param name="ReportedAt">When it said so.</param>
+/// <summary>A node and its media server, as an input to placement.</summary>
+/// <param name="IncarnationId">The id of the node's incarnation.</param>
+/// <param name="Name">The node's name.</param>
+/// <param name="Zone">The node's zone; empty for none.</param>
+/// <param name="Capacity">The node's relative capacity, where 1 is a machine with two cores.</param>
+/// <param name="IsUp">Whether the node is a cluster member.</param>
+/// <param name="Server">The media server's state in the node's last report.</param>
+/// <param name="ReportedAt">The time of that report.</param>
 internal sealed record MediaNode(
     long IncarnationId,
     string Name,
@@ -18,26 +18,31 @@ internal sealed record MediaNode(
     DateTimeOffset ReportedAt
 )
 {
-    /// <summary>At which other nodes reach it.</summary>
+    /// <summary>The address at which other nodes reach this one.</summary>
     public string Address { get; init; } = "";
 
-    /// <summary>Its media server exchanges streams with others.</summary>
+    /// <summary>Whether the media server exchanges streams with other servers.</summary>
     public bool HasRelays { get; init; }
 
-    /// <summary>What its media server is made for, in units of <see cref="MediaUse"/>.</summary>
+    /// <summary>The media server's capacity, in the units of <see cref="MediaUse"/>.</summary>
     public double Units => Capacity * MediaUse.UnitsPerCapacity;
 
-    /// <summary>Whether the rooms that it has are there.</summary>
+    /// <summary>Whether the rooms that are placed on this node still exist.</summary>
     public bool HasRooms => IsUp && Server != MediaServerState.None;
 
-    /// <summary>Why it is not wanted, where a conference moves; null otherwise.</summary>
+    /// <summary>
+    /// The reason why the node is excluded from the current decision, such as a move away from it; otherwise null.
+    /// </summary>
     public string? Barred { get; init; }
 
-    /// <summary>Why it may be given no conference, however small; null where it may.</summary>
+    /// <summary>The reason why the node can take no conference, however small; null if it can.</summary>
     public string? Obstacle =>
-        Barred is not null ? Barred
-        : !IsUp ? "is not up"
-        : Server == MediaServerState.None ? "has no media server"
-        : Server == MediaServerState.Drains ? "drains"
-        : null;
+        this switch
+        {
+            { Barred: not null } => Barred,
+            { IsUp: false } => "is not up",
+            { Server: MediaServerState.None } => "has no media server",
+            { Server: MediaServerState.Drains } => "drains",
+            _ => null,
+        };
 }

@@ -1,18 +1,22 @@
 namespace ActorCluster.Placement;
 
-/// <summary>What a node's media server does now.</summary>
-/// <param name="IncarnationId">The incarnation that reports.</param>
-/// <param name="Server">Whether it takes conferences.</param>
-/// <param name="Conferences">All that it has, with who is there; one that is missing here is empty.</param>
+/// <summary>A node's periodic report on its media server.</summary>
+/// <param name="IncarnationId">The reporting node's incarnation.</param>
+/// <param name="Server">The server's state, which decides whether it accepts conferences.</param>
+/// <param name="Conferences">
+/// The current use of each conference on the server. A conference that is missing counts as empty.
+/// </param>
 internal sealed record MediaReport(
     long IncarnationId,
     MediaServerState Server,
     IReadOnlyDictionary<string, MediaUse> Conferences
 )
 {
-    /// <summary>Conferences whose hosts want no move, while there is time to heed that.</summary>
+    /// <summary>The pinned conferences that should not move. It is empty once the node must be cleared.</summary>
     public IReadOnlySet<string> Staying { get; init; } = new HashSet<string>();
 
-    /// <summary>How many streams each conference receives from other servers; null if the server has no relays.</summary>
+    /// <summary>
+    /// The number of streams that each conference receives from other servers; null if the server has no media relays.
+    /// </summary>
     public IReadOnlyDictionary<string, int>? Relays { get; init; }
 }

@@ -2,105 +2,135 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Placement;
 
-/// <summary>A conference's media room: where it is, what was expected, what is there. Costs in units of <see cref="MediaUse"/>.</summary>
+/// <summary>
+/// Placement's record of a conference's media room: its node, its expected load and its reported load. Loads are in the
+/// units of <see cref="MediaUse"/>.
+/// </summary>
 internal sealed record MediaRoom
 {
-    /// <summary>Half of those who are announced and missing that long after the first came do not come.</summary>
+    /// <summary>
+    /// The half-life of the reservation for announced participants who have not come, counted from the first
+    /// participant's arrival.
+    /// </summary>
     public static readonly TimeSpan ComeWithin = TimeSpan.FromMinutes(5);
 
-    /// <summary>The same where nobody said how many will come. Who is there soon tells more than a guess: one that counts for longer hides which node is the fullest.</summary>
+    /// <summary>
+    /// The half-life of that reservation if the size was only estimated. It is short, because the actual participants
+    /// soon tell more than the estimate, and a lasting estimate would hide which node is the fullest.
+    /// </summary>
     public static readonly TimeSpan GuessHolds = TimeSpan.FromMinutes(1);
 
-    /// <summary>Where nobody comes for so long, fewer and fewer are expected.</summary>
+    /// <summary>How long the full reservation holds while no participant comes. It then decays.</summary>
     public static readonly TimeSpan WaitsFor = TimeSpan.FromMinutes(15);
 
-    /// <summary>What a report says is worth half after that long.</summary>
+    /// <summary>The half-life of the confidence in a node's last report.</summary>
     public static readonly TimeSpan ReportHolds = TimeSpan.FromMinutes(2);
 
     public required string Conference { get; init; }
 
-    /// <summary>Name of the node that it is on.</summary>
+    /// <summary>The name of the node that has the room.</summary>
     public required string Node { get; init; }
 
     /// <summary>The incarnation of that node. The room ends with it.</summary>
     public required long IncarnationId { get; init; }
 
-    /// <summary>People expected.</summary>
+    /// <summary>The expected number of participants.</summary>
     public required int People { get; init; }
 
-    /// <summary>What they would cost.</summary>
+    /// <summary>The load that is reserved for the expected participants.</summary>
     public required double Reserved { get; init; }
 
-    /// <summary>Whoever made it said how many will come.</summary>
+    /// <summary>Whether the conference's creator gave the expected size, which is otherwise an estimate.</summary>
     public bool IsAnnounced { get; init; }
 
-    /// <summary>Where they are.</summary>
+    /// <summary>The participants' zones.</summary>
     public PeopleByZone Zones { get; init; } = PeopleByZone.Unknown;
 
-    /// <summary>Why it is on that node.</summary>
+    /// <summary>The reason why this node was chosen.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>Cost of who is there, by the last report.</summary>
+    /// <summary>The load of the participants who were present in the last report.</summary>
     public double Present { get; init; }
 
-    /// <summary>When it was placed there.</summary>
+    /// <summary>When the room was placed on its node.</summary>
     public DateTimeOffset PlacedAt { get; init; }
 
-    /// <summary>When a report first had people in it; null for never.</summary>
+    /// <summary>When a report first showed participants in the room; null if none has.</summary>
     public DateTimeOffset? OpenedAt { get; init; }
 
-    /// <summary>Most people that a report had in it, wherever it was then.</summary>
+    /// <summary>The highest reported number of participants, including on earlier nodes.</summary>
     public int MostPeople { get; init; }
 
-    /// <summary>The highest cost.</summary>
+    /// <summary>The highest reported load.</summary>
     public double Most { get; init; }
 
-    /// <summary>With relays: the servers that its participants use. Otherwise empty.</summary>
+    /// <summary>One part for each server that the participants use; empty without media relays.</summary>
     public ImmutableArray<MediaPart> Parts { get; init; } = [];
 
-    /// <summary>A participant uses another server than this one, its home server.</summary>
+    /// <summary>Whether any participant uses a server other than the room's own node, its home server.</summary>
     public bool IsSpread => Parts.Any(part => part.IncarnationId != IncarnationId);
 
     public bool Uses(long incarnationId) =>
         IncarnationId == incarnationId || Parts.Any(part => part.IncarnationId == incarnationId);
 
-    /// <summary><see cref="UnitsAt"/>, or <see cref="SureAt"/>, for one of the nodes that it <see cref="Uses"/>.</summary>
-    public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlySure = false) =>
-        IsSpread ? Parts.Where(part => part.IncarnationId == node.IncarnationId).Sum(part => part.Units)
-        : onlySure ? SureAt(now, node.ReportedAt)
-        : UnitsAt(now, node.ReportedAt);
+    /// <summary>
+    /// Returns the room's load on one of the nodes that it <see cref="Uses"/>: <see cref="UnitsAt"/>, or with
+    /// <paramref name="onlySure"/> <see cref="SureAt"/>.
+    /// </summary>
+    public double UnitsOn(MediaNode node, DateTimeOffset now, bool onlySure = false)
+    {
+        if (IsSpread)
+            return Parts.Where(part => part.IncarnationId == node.IncarnationId).Sum(part => part.Units);
+        return onlySure ? SureAt(now, node.ReportedAt) : UnitsAt(now, node.ReportedAt);
+    }
 
-    /// <summary>What it says of others of its series: who came, once most have, or who is announced; null: nothing yet.</summary>
-    public ExpectedSize? TellsAt(DateTimeOffset now) =>
-        now - OpenedAt >= ComeWithin ? new(MostPeople, Most, "")
-        : IsAnnounced ? new(People, Reserved, "")
-        : null;
+    /// <summary>
+    /// Returns this room's size as a sample for estimating others of its series: its peak once most participants have
+    /// come, else its announced size, else null.
+    /// </summary>
+    public ExpectedSize? TellsAt(DateTimeOffset now)
+    {
+        if (now - OpenedAt >= ComeWithin)
+            return new(MostPeople, Most, "");
+        return IsAnnounced ? new(People, Reserved, "") : null;
+    }
 
-    /// <summary>What it costs soon. A choice counts at once and in full; as people come, who is there takes the place of who was expected.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="reportedAt">When its node reported last.</param>
+    /// <summary>
+    /// Returns the load to expect soon. A new placement counts at once with its full reservation. As participants come,
+    /// the reported load replaces the reservation.
+    /// </summary>
+    /// <param name="now">The current time.</param>
+    /// <param name="reportedAt">
+    /// The time of the node's last report. The older it is, the more the reservation counts.
+    /// </param>
     public double UnitsAt(DateTimeOffset now, DateTimeOffset reportedAt)
     {
         if (OpenedAt is not { } opened)
-            return Reserved * Left(now - PlacedAt - WaitsFor, ComeWithin);
-        var trust = Left(now - reportedAt, ReportHolds);
-        return Present
-            + (
-                Math.Max(0, Reserved - Present)
-                * (1 - trust + (trust * Left(now - opened, IsAnnounced ? ComeWithin : GuessHolds)))
-            );
+            return Reserved * Decay(now - PlacedAt - WaitsFor, ComeWithin);
+        var confidence = Decay(now - reportedAt, ReportHolds);
+        var stillExpected = Decay(now - opened, IsAnnounced ? ComeWithin : GuessHolds);
+        var unusedReservation = Math.Max(0, Reserved - Present);
+        return Present + (unusedReservation * (1 - confidence + (confidence * stillExpected)));
     }
 
-    /// <summary>The part of <see cref="UnitsAt"/> that no other conference may have: who is there, and who is announced.</summary>
+    /// <summary>
+    /// Returns the part of <see cref="UnitsAt"/> that no other conference may take: the load of present and announced
+    /// participants.
+    /// </summary>
     public double SureAt(DateTimeOffset now, DateTimeOffset reportedAt) =>
         IsAnnounced ? UnitsAt(now, reportedAt) : Present;
 
-    /// <summary>The room of a conference on the node that was chosen for it.</summary>
-    /// <param name="decision">Names a node.</param>
-    /// <param name="zones">Where its people are.</param>
-    /// <param name="former">Its room until now; null: it had none.</param>
-    /// <param name="now">The time.</param>
-    public static MediaRoom Of(PlacementDecision decision, PeopleByZone zones, MediaRoom? former, DateTimeOffset now) =>
+    /// <summary>Creates the record of a conference on the node that was chosen for it.</summary>
+    /// <param name="decision">A decision that names a node.</param>
+    /// <param name="zones">The participants' zones.</param>
+    /// <param name="previous">The conference's previous record; null if it had none.</param>
+    /// <param name="now">The current time.</param>
+    public static MediaRoom Of(
+        PlacementDecision decision,
+        PeopleByZone zones,
+        MediaRoom? previous,
+        DateTimeOffset now
+    ) =>
         new()
         {
             PlacedAt = now,
@@ -109,23 +139,25 @@ internal sealed record MediaRoom
             IncarnationId = decision.IncarnationId,
             People = decision.People,
             Reserved = decision.Units,
-            IsAnnounced = decision.IsAnnounced || former?.IsAnnounced == true,
+            IsAnnounced = decision.IsAnnounced || previous?.IsAnnounced == true,
             Zones = zones,
             Reason = decision.Reason,
-            Present = former?.Present ?? 0, // They come along: until the next report nobody else may have their place.
-            MostPeople = former?.MostPeople ?? 0,
-            Most = former?.Most ?? 0,
+
+            // The present participants move along, so their load stays reserved until the next report.
+            Present = previous?.Present ?? 0,
+            MostPeople = previous?.MostPeople ?? 0,
+            Most = previous?.Most ?? 0,
         };
 
-    /// <summary>The room of a conference with relays, after its participants were assigned.</summary>
-    /// <param name="conference">Its name.</param>
-    /// <param name="assignment">Has a home server.</param>
-    /// <param name="former">Its room until now; null if the row is lost.</param>
-    /// <param name="now">The time.</param>
-    public static MediaRoom Of(string conference, Assignment assignment, MediaRoom? former, DateTimeOffset now)
+    /// <summary>Creates the record of a conference with media relays, after its participants were assigned.</summary>
+    /// <param name="conference">The conference's name.</param>
+    /// <param name="assignment">An assignment that has a home server.</param>
+    /// <param name="previous">The conference's previous record; null if its row is lost.</param>
+    /// <param name="now">The current time.</param>
+    public static MediaRoom Of(string conference, Assignment assignment, MediaRoom? previous, DateTimeOffset now)
     {
         var home = assignment.Home!;
-        var room = former
+        var room = previous
             ?? new()
             {
                 Conference = conference,
@@ -152,7 +184,7 @@ internal sealed record MediaRoom
         };
     }
 
-    /// <summary>With who is there now.</summary>
+    /// <summary>Returns the record updated with a report of the room's current use.</summary>
     public MediaRoom Seen(MediaUse use, DateTimeOffset now) =>
         this with
         {
@@ -162,6 +194,7 @@ internal sealed record MediaRoom
             Most = Math.Max(Most, use.Units),
         };
 
-    /// <summary>What remains after so long.</summary>
-    private static double Left(TimeSpan age, TimeSpan half) => age <= TimeSpan.Zero ? 1 : Math.Pow(2, -(age / half));
+    /// <summary>Returns the fraction that remains after exponential decay.</summary>
+    private static double Decay(TimeSpan age, TimeSpan halfLife) =>
+        age <= TimeSpan.Zero ? 1 : Math.Pow(2, -(age / halfLife));
 }

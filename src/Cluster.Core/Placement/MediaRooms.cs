@@ -3,11 +3,14 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Placement;
 
-/// <inheritdoc cref="IMediaRooms" />
-/// <param name="store">Its tables must be there.</param>
-/// <param name="rules">The same on every node.</param>
-/// <param name="random">Draws between equals.</param>
-/// <param name="time">For the age of reports. Nodes' clocks may differ by seconds.</param>
+/// <summary>
+/// Implements <see cref="IMediaRooms"/>. Each call reads the nodes and rooms, applies the pure placement rules, and
+/// writes the result, all in one exclusive transaction.
+/// </summary>
+/// <param name="store">The database, which must have the tables of <see cref="PlacementSchema"/>.</param>
+/// <param name="rules">The placement settings, which are the same on every node.</param>
+/// <param name="random">Breaks ties between equal nodes.</param>
+/// <param name="time">The clock for the age of reports. Nodes' clocks may differ by seconds.</param>
 internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Random random, TimeProvider time)
     : IMediaRooms,
         IAsyncDisposable
@@ -18,16 +21,16 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         RunAsync(
             async (table, now) =>
             {
-                var (view, present) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
-                if (present is not null && view.Has(present))
-                    return Standing(present, view);
-                var decision = await DecideAsync(table, request, present, view).ConfigureAwait(false);
+                var (view, existing) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
+                if (existing is not null && view.Has(existing))
+                    return DescribeExisting(existing, view);
+                var decision = await DecideAsync(table, request, existing, view).ConfigureAwait(false);
                 if (decision.Node is null)
                     return decision;
                 await table.DeleteLostAsync(now).ConfigureAwait(false);
                 await table.Parts.DeleteOrphansAsync().ConfigureAwait(false);
                 await table
-                    .WriteAsync(MediaRoom.Of(decision, ZonesOf(request, present, view), present, now), now)
+                    .WriteAsync(MediaRoom.Of(decision, ZonesOf(request, existing, view), existing, now), now)
                     .ConfigureAwait(false);
                 return decision;
             }
@@ -37,10 +40,10 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         RunAsync(
             async (table, now) =>
             {
-                var (view, present) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
-                return present is not null && view.Has(present)
-                    ? Standing(present, view)
-                    : await DecideAsync(table, request, present, view).ConfigureAwait(false);
+                var (view, existing) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
+                return existing is not null && view.Has(existing)
+                    ? DescribeExisting(existing, view)
+                    : await DecideAsync(table, request, existing, view).ConfigureAwait(false);
             }
         );
 
@@ -48,28 +51,30 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         RunAsync(
             async (table, now) =>
             {
-                var (view, present) = await ReadAsync(table, conference, now).ConfigureAwait(false);
-                if (present is null)
+                var (view, existing) = await ReadAsync(table, conference, now).ConfigureAwait(false);
+                if (existing is null)
                     return new PlacementDecision
                     {
                         Conference = conference,
                         Reason = "it has no media room that could move",
                     };
-                if (present.Node == to && view.Has(present))
-                    return Standing(present, view);
+                if (existing.Node == to && view.Has(existing))
+                    return DescribeExisting(existing, view);
                 var decision = Placer.Decide(
                     conference,
-                    ExpectedSize.OfPeopleIn(present, now),
-                    present.Zones,
-                    view.Without(present, to),
+                    ExpectedSize.OfPeopleIn(existing, now),
+                    existing.Zones,
+                    view.Without(existing, to),
                     rules.Policy,
                     random
                 );
                 if (decision.Node is not null)
                     await table
-                        .WriteAsync(MediaRoom.Of(decision, present.Zones, present, now), now)
+                        .WriteAsync(MediaRoom.Of(decision, existing.Zones, existing, now), now)
                         .ConfigureAwait(false);
-                return to is null ? decision : decision with { HasRelays = false }; // Relays would undo the operator's choice.
+
+                // Disable media relays after an operator's move, because they would undo it.
+                return to is null ? decision : decision with { HasRelays = false };
             }
         );
 
@@ -77,12 +82,12 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         RunAsync(
             async (table, now) =>
             {
-                var (view, present) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
+                var (view, existing) = await ReadAsync(table, request.Conference, now).ConfigureAwait(false);
                 var assignment = ParticipantPlacer.Decide(request, view);
                 if (assignment.Home is null)
                     return assignment;
-                var room = MediaRoom.Of(request.Conference, assignment, present, now);
-                if (room.IncarnationId == present?.IncarnationId)
+                var room = MediaRoom.Of(request.Conference, assignment, existing, now);
+                if (room.IncarnationId == existing?.IncarnationId)
                     await table.Parts.WriteAsync(room.Conference, room.Parts).ConfigureAwait(false);
                 else
                     await table.WriteAsync(room, now).ConfigureAwait(false);
@@ -104,25 +109,20 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
                         await table
                             .Parts.WriteRelaysAsync(rooms[i].Conference, report.IncarnationId, relays)
                             .ConfigureAwait(false);
+
+                    // A server that is gone reports no participants, but their load must be kept to place them
+                    // elsewhere.
                     if (rooms[i].IncarnationId != report.IncarnationId || report.Server == MediaServerState.None)
-                        continue; // A server that is gone sees nobody, and its people need room elsewhere.
-                    var seen = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
-                    if (seen == rooms[i])
                         continue;
-                    await table.WriteSeenAsync(seen).ConfigureAwait(false);
-                    rooms[i] = seen;
+                    var updated = rooms[i].Seen(report.Conferences.GetValueOrDefault(rooms[i].Conference), now);
+                    if (updated == rooms[i])
+                        continue;
+                    await table.WriteSeenAsync(updated).ConfigureAwait(false);
+                    rooms[i] = updated;
                 }
-                return Balance.Leaving(
-                    report.IncarnationId,
-                    new PlacementView(
-                        rules.Order(await table.NodesAsync().ConfigureAwait(false)),
-                        rooms,
-                        rules.Links,
-                        now
-                    ),
-                    rules.Policy,
-                    report.Staying
-                );
+                var nodes = await table.NodesAsync().ConfigureAwait(false);
+                var view = new PlacementView(rules.Order(nodes), rooms, rules.Links, now);
+                return Balance.Leaving(report.IncarnationId, view, rules.Policy, report.Staying);
             }
         );
 
@@ -130,25 +130,20 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         RunAsync(
             async (table, now) =>
             {
-                if (
-                    (await table.RoomsAsync().ConfigureAwait(false)).Find(r =>
-                        r.Conference == conference && r.IncarnationId == incarnationId
-                    )
-                    is not { } room
-                )
+                var rooms = await table.RoomsAsync().ConfigureAwait(false);
+                if (rooms.Find(r => r.Conference == conference && r.IncarnationId == incarnationId) is not { } room)
                     return false;
                 await table.DeleteAsync(conference).ConfigureAwait(false);
                 if (room.MostPeople == 0)
-                    return true; // Nobody came, and nobody will know why.
+                    return true; // A conference without participants tells nothing about its series.
                 await table.DeleteForgottenAsync(now).ConfigureAwait(false);
                 foreach (var series in new[] { ConferenceSeries.All, ConferenceSeries.Of(conference) }.Distinct())
+                {
+                    var typical = await table.TypicalAsync(series).ConfigureAwait(false);
                     await table
-                        .WriteTypicalAsync(
-                            series,
-                            (await table.TypicalAsync(series).ConfigureAwait(false)).With(room.MostPeople, room.Most),
-                            now
-                        )
+                        .WriteTypicalAsync(series, typical.With(room.MostPeople, room.Most), now)
                         .ConfigureAwait(false);
+                }
                 return true;
             }
         );
@@ -164,10 +159,8 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
         DateTimeOffset now
     )
     {
-        var (nodes, rooms) = (
-            await table.NodesAsync().ConfigureAwait(false),
-            await table.RoomsAsync().ConfigureAwait(false)
-        );
+        var nodes = await table.NodesAsync().ConfigureAwait(false);
+        var rooms = await table.RoomsAsync().ConfigureAwait(false);
         return (
             new PlacementView(rules.Order(nodes), rooms, rules.Links, now),
             rooms.Find(r => r.Conference == conference)
@@ -177,29 +170,40 @@ internal sealed class MediaRooms(StoreAddress store, PlacementRules rules, Rando
     private async Task<PlacementDecision> DecideAsync(
         MediaRoomTable table,
         PlacementRequest request,
-        MediaRoom? former,
+        MediaRoom? previous,
         PlacementView view
     )
     {
-        var series = ConferenceSeries.Of(request.Conference);
-        var size =
-            former is { OpenedAt: not null } ? ExpectedSize.OfPeopleIn(former, view.Now) // Whatever was announced, they are there.
-            : request.People is { } people ? ExpectedSize.Said(people, request.HasCameras, request.IsWebinar)
-            : former is not null ? ExpectedSize.OfPeopleIn(former, view.Now)
-            : TypicalSize.Expect(
-                series,
-                await table.TypicalAsync(series).ConfigureAwait(false),
-                await table.TypicalAsync(ConferenceSeries.All).ConfigureAwait(false),
-                view
-            );
-        return Placer.Decide(request.Conference, size, ZonesOf(request, former, view), view, rules.Policy, random);
+        var size = await EstimateSizeAsync(table, request, previous, view).ConfigureAwait(false);
+        return Placer.Decide(request.Conference, size, ZonesOf(request, previous, view), view, rules.Policy, random);
     }
 
-    private static PeopleByZone ZonesOf(PlacementRequest request, MediaRoom? former, PlacementView view) =>
-        former?.Zones ?? PeopleByZone.In(view.Nodes.LastOrDefault(n => n.Address == request.CameBy)?.Zone ?? "");
+    private static async Task<ExpectedSize> EstimateSizeAsync(
+        MediaRoomTable table,
+        PlacementRequest request,
+        MediaRoom? previous,
+        PlacementView view
+    )
+    {
+        // Participants who are present count, whatever was announced.
+        if (previous is { OpenedAt: not null })
+            return ExpectedSize.OfPeopleIn(previous, view.Now);
+        if (request.People is { } announced)
+            return ExpectedSize.Said(announced, request.HasCameras, request.IsWebinar);
+        if (previous is not null)
+            return ExpectedSize.OfPeopleIn(previous, view.Now);
 
-    /// <summary>Where a room is, by the reason of then and the figures of now.</summary>
-    private static PlacementDecision Standing(MediaRoom room, PlacementView view)
+        var series = ConferenceSeries.Of(request.Conference);
+        var ofSeries = await table.TypicalAsync(series).ConfigureAwait(false);
+        var ofAll = await table.TypicalAsync(ConferenceSeries.All).ConfigureAwait(false);
+        return TypicalSize.Expect(series, ofSeries, ofAll, view);
+    }
+
+    private static PeopleByZone ZonesOf(PlacementRequest request, MediaRoom? previous, PlacementView view) =>
+        previous?.Zones ?? PeopleByZone.In(view.Nodes.LastOrDefault(n => n.Address == request.CameBy)?.Zone ?? "");
+
+    /// <summary>Describes an existing placement, with its original reason and the current figures.</summary>
+    private static PlacementDecision DescribeExisting(MediaRoom room, PlacementView view)
     {
         var size = ExpectedSize.OfPeopleIn(room, view.Now);
         return new()

@@ -1,14 +1,16 @@
 namespace ActorCluster.Placement;
 
-/// <summary>What a node says of its media server. The names stand in the store.</summary>
+/// <summary>
+/// The state that a node reports for its media server. The members' names are stored in the database.
+/// </summary>
 internal enum MediaServerState
 {
-    /// <summary>It has none, or none that answers.</summary>
+    /// <summary>The node has no media server, or the server is not responding.</summary>
     None,
 
-    /// <summary>It takes conferences.</summary>
+    /// <summary>The server accepts conferences.</summary>
     Serves,
 
-    /// <summary>It keeps those that it has, and takes no more.</summary>
+    /// <summary>The server keeps its conferences until they have moved, and accepts no new ones.</summary>
     Drains,
 }

@@ -1,49 +1,58 @@
 namespace ActorCluster.Placement;
 
-/// <summary>What a conference asks of its media server: who is there, and how many of them send what.</summary>
-/// <remarks>Measured with Janus: cost grows with senders times receivers, not with people.</remarks>
-/// <param name="People">Present, whether they send or not.</param>
-/// <param name="Audio">Microphones. One that is muted sends on, so it counts.</param>
-/// <param name="Cameras">Cameras that are on.</param>
-/// <param name="Screens">Screens that are shared.</param>
+/// <summary>
+/// The demand of a group of participants on a media server, and the cost model that turns it into load <i>units</i>.
+/// </summary>
+/// <remarks>
+/// Measurements with Janus show that the load grows with senders times receivers, not with the number of participants.
+/// </remarks>
+/// <param name="People">The number of participants who are present, whether they send or not.</param>
+/// <param name="Audio">The number of microphones. A muted microphone keeps sending, so it counts.</param>
+/// <param name="Cameras">The number of cameras that are on.</param>
+/// <param name="Screens">The number of shared screens.</param>
 internal readonly record struct MediaUse(int People, int Audio, int Cameras, int Screens)
 {
-    /// <summary>Pictures that one person receives: screens first, then the cameras of whoever spoke last.</summary>
+    /// <summary>
+    /// The maximum number of videos that a participant receives: screens first, then the cameras of the most recent
+    /// speakers.
+    /// </summary>
     public const int PicturesMax = 9;
 
-    /// <summary>What a machine of two cores carries (<c>Cluster:Node:Capacity</c> 1).</summary>
+    /// <summary>
+    /// The units that a machine with two cores carries, which is a <c>Cluster:Node:Capacity</c> of 1.
+    /// </summary>
     public const double UnitsPerCapacity = 1_650;
 
     private const double UnitsPerConnection = 10;
     private const double AudioMbit = 0.05;
     private const double PictureMbit = 0.8; // 640x480 at 30 frames/s.
 
-    /// <summary>So many of a webinar's participants are expected on stage.</summary>
+    /// <summary>The number of a webinar's participants who are expected on stage.</summary>
     private const int ExpectedOnStage = 3;
 
-    /// <summary>Camera pictures that are forwarded in their small size, once for each receiver.</summary>
+    /// <summary>The number of cameras that are forwarded in their small size, counted once for each receiver.</summary>
     public int SmallPictures { get; init; }
 
-    /// <summary>Those of the people who cannot send, and so have one connection in place of two.</summary>
+    /// <summary>The number of participants who cannot send, and so have one connection instead of two.</summary>
     public int Audience { get; init; }
 
-    /// <summary>One unit is about 0.085 % of a core.</summary>
+    /// <summary>The load of this group as a whole conference. One unit is about 0.085 % of a core.</summary>
     public double Units => UnitsIn(this);
 
-    /// <summary>What these people send to their server.</summary>
+    /// <summary>The streams that this group sends to its server.</summary>
     public Flow Sent => new(Audio, Cameras, Screens);
 
-    /// <summary>All talk with a camera on: what is reserved for people who have not come yet.</summary>
-    public static MediaUse Expected(int people) => new(people, people, people, 0);
+    /// <summary>Returns the use to reserve for participants who have not come yet: all send audio and camera.</summary>
+    public static MediaUse Expected(int participants) => new(participants, participants, participants, 0);
 
-    public static MediaUse ExpectedInWebinar(int people) =>
-        Expected(Math.Min(people, ExpectedOnStage)) with
+    public static MediaUse ExpectedInWebinar(int participants) =>
+        Expected(Math.Min(participants, ExpectedOnStage)) with
         {
-            People = people,
-            Audience = Math.Max(0, people - ExpectedOnStage),
+            People = participants,
+            Audience = Math.Max(0, participants - ExpectedOnStage),
         };
 
-    /// <summary>With other people added, or with <paramref name="sign"/> -1 taken away.</summary>
+    /// <summary>Adds another group, or subtracts it if <paramref name="sign"/> is -1.</summary>
     public MediaUse Plus(MediaUse other, int sign = 1) =>
         new(
             People + (sign * other.People),
@@ -55,7 +64,7 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
             Audience = Audience + (sign * other.Audience),
         };
 
-    /// <summary>What these people cost their server, as a part of a conference.</summary>
+    /// <summary>Returns this group's load on its server, as a part of the conference <paramref name="all"/>.</summary>
     public double UnitsIn(MediaUse all)
     {
         var received = ReceivedIn(all);
@@ -64,7 +73,10 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
             - Math.Min(SmallPictures, received.Cameras);
     }
 
-    /// <summary>What these people receive, as a part of a conference. Nobody receives their own streams.</summary>
+    /// <summary>
+    /// Returns the streams that this group receives, as a part of the conference <paramref name="all"/>. No participant
+    /// receives their own streams.
+    /// </summary>
     public Flow ReceivedIn(MediaUse all) =>
         new(
             Received(Audio, all.Audio, int.MaxValue),
@@ -73,8 +85,8 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
         );
 
     /// <summary>
-    /// What these people's server relays to another server of the conference. Viewers choose the same pictures, those of the last
-    /// speakers, and the speakers among them choose one more in place of their own.
+    /// Returns the streams that this group's server relays to each other server of the conference. All viewers choose
+    /// the cameras of the most recent speakers, and those speakers choose one more camera instead of their own.
     /// </summary>
     public Flow RelayedIn(MediaUse all) =>
         new(
@@ -85,13 +97,16 @@ internal readonly record struct MediaUse(int People, int Audio, int Cameras, int
 
     private int CamerasShown => PicturesMax - Math.Min(Screens, PicturesMax);
 
-    private double Received(int sendersHere, int senders, int most) =>
-        People < 1 || senders < 1
-            ? 0
-            : ((double)sendersHere * Math.Min(senders - 1, most))
-                + ((double)Math.Max(0, People - sendersHere) * Math.Min(senders, most));
+    private double Received(int sendersHere, int senders, int streamsMax)
+    {
+        if (People < 1 || senders < 1)
+            return 0;
+        var bySenders = (double)sendersHere * Math.Min(senders - 1, streamsMax);
+        var byOthers = (double)Math.Max(0, People - sendersHere) * Math.Min(senders, streamsMax);
+        return bySenders + byOthers;
+    }
 
-    /// <summary>Streams on their way, each counted once for each receiver.</summary>
+    /// <summary>A number of forwarded streams of each kind, counted once for each receiver.</summary>
     internal readonly record struct Flow(double Voices, double Cameras, double Screens)
     {
         public double Units => Voices + (2 * Cameras) + (3 * Screens);

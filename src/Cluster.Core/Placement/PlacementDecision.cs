@@ -5,24 +5,24 @@ using System.Text;
 namespace ActorCluster.Placement;
 
 /// <summary>
-/// Which node a conference's audio and video go over, and the figures by which that was decided. <see cref="ToString"/> has one
-/// line for each node.
+/// The node whose media server a conference uses, and the figures on which that decision is based.
+/// <see cref="ToString"/> has one line for each node.
 /// </summary>
 public sealed record PlacementDecision
 {
-    /// <summary>Name of the conference.</summary>
+    /// <summary>The conference's name.</summary>
     public required string Conference { get; init; }
 
-    /// <summary>Name of the node; null where it is refused, because it fits none.</summary>
+    /// <summary>The chosen node's name; null if the conference was rejected because it fits on no node.</summary>
     public string? Node { get; init; }
 
     /// <summary>Why that node was chosen; for a rejection, the cause and the fix.</summary>
     public required string Reason { get; init; }
 
-    /// <summary>People expected.</summary>
+    /// <summary>The expected number of participants.</summary>
     public int People { get; init; }
 
-    /// <summary>What they are expected to cost; a machine of two cores carries 1,650.</summary>
+    /// <summary>The expected load in units, of which a machine with two cores carries 1,650.</summary>
     public double Units { get; init; }
 
     /// <summary>All nodes in the order of <c>Cluster:Hosts</c>, then by age.</summary>
@@ -31,13 +31,13 @@ public sealed record PlacementDecision
     /// <summary>The incarnation of <see cref="Node"/> that now hosts the conference; 0 if there is none.</summary>
     internal long IncarnationId { get; init; }
 
-    /// <summary>Its participants may be assigned to other servers too.</summary>
+    /// <summary>Whether participants may also be assigned to other servers, through media relays.</summary>
     internal bool HasRelays { get; init; }
 
-    /// <summary>Whoever made the conference said how many will come.</summary>
+    /// <summary>Whether the conference's creator gave the expected size, which is otherwise an estimate.</summary>
     internal bool IsAnnounced { get; init; }
 
-    /// <summary>It is refused, and no node has a media server at all.</summary>
+    /// <summary>Whether the conference was rejected and no node has a media server at all.</summary>
     internal bool LacksServer { get; init; }
 
     /// <inheritdoc />
@@ -50,9 +50,11 @@ public sealed record PlacementDecision
         {
             var figures = node.Obstacle
                 ?? string.Create(CultureInfo.InvariantCulture, $"would have load {node.LoadAfter:0.00}");
+            var marker = node.Node == Node ? '*' : ' ';
+            var noun = node.Conferences == 1 ? "conference" : "conferences";
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"\n{(node.Node == Node ? '*' : ' ')} {node.Node}: load {node.Load:0.00}, {node.Conferences} conference{(node.Conferences == 1 ? "" : "s")}; {figures}"
+                $"\n{marker} {node.Node}: load {node.Load:0.00}, {node.Conferences} {noun}; {figures}"
             );
         }
         return text.ToString();

@@ -1,16 +1,21 @@
 namespace ActorCluster.Placement;
 
-/// <summary>A conference that needs a media room.</summary>
-/// <param name="Conference">Its name. Those that differ in a number or date at the end are taken for a series.</param>
-/// <param name="People">How many are expected, by the caller or the schedule; null: nobody says, and what the series was before counts.</param>
+/// <summary>Asks for a node for a conference's media room.</summary>
+/// <param name="Conference">
+/// The conference's name. Names that differ only in a trailing number or date form a <see cref="ConferenceSeries"/>.
+/// </param>
+/// <param name="People">The announced number of participants; null to estimate it from the conference's series.</param>
 internal sealed record PlacementRequest(string Conference, int? People = null)
 {
-    /// <summary>Address of the node by which the first came; null for unknown. For the links between zones, all are taken to be in its zone.</summary>
+    /// <summary>
+    /// The address of the node through which the first participant came; null if unknown. To estimate link traffic, all
+    /// participants are assumed to be in that node's zone.
+    /// </summary>
     public string? CameBy { get; init; }
 
-    /// <summary>Whether they may send cameras.</summary>
+    /// <summary>Whether participants may send camera video.</summary>
     public bool HasCameras { get; init; } = true;
 
-    /// <summary>Only a few of them send.</summary>
+    /// <summary>Whether the conference is a webinar, in which only a few participants send.</summary>
     public bool IsWebinar { get; init; }
 }

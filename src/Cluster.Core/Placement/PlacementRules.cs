@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Placement;
 
-/// <summary>What an operator and a program have set.</summary>
+/// <summary>The placement settings of the operator and the application.</summary>
 /// <param name="Policy">Chooses among the nodes that can take a conference.</param>
-/// <param name="Links">What the links between zones carry.</param>
-/// <param name="Hosts">Names of nodes, the first one preferred among equals; those that are not named follow by age.</param>
+/// <param name="Links">The capacities of the links between zones.</param>
+/// <param name="Hosts">Node names in order of preference among equals. Nodes that are not listed follow by age.</param>
 internal sealed record PlacementRules(IPlacementPolicy Policy, ZoneLinks Links, ImmutableArray<string> Hosts)
 {
-    /// <summary>Those that <c>Cluster:Placement:Policy</c> names.</summary>
+    /// <summary>The built-in policies, which <c>Cluster:Placement:Policy</c> selects by name.</summary>
     public static readonly ImmutableArray<IPlacementPolicy> Policies =
     [
         WeightedParticipants.Instance,
@@ -17,20 +17,24 @@ internal sealed record PlacementRules(IPlacementPolicy Policy, ZoneLinks Links, 
 
     public static readonly PlacementRules Default = new(WeightedParticipants.Instance, ZoneLinks.Unlimited, []);
 
-    private static readonly TimeSpan s_ownPolicyWithin = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_customPolicyTimeout = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>As the settings say, which have been validated.</summary>
-    /// <param name="policy">Name of one of <see cref="Policies"/>.</param>
-    /// <param name="links">As <see cref="ZoneLinks.Parse"/> reads them.</param>
-    /// <param name="hosts">Names of nodes.</param>
-    /// <param name="own">A policy of the program's own, which comes before the one that is named; null for none.</param>
+    /// <summary>Creates the rules from settings that have already been validated.</summary>
+    /// <param name="policy">The name of one of <see cref="Policies"/>.</param>
+    /// <param name="links">The link capacities, in the format of <see cref="ZoneLinks.Parse"/>.</param>
+    /// <param name="hosts">Node names in order of preference.</param>
+    /// <param name="own">The application's policy, which overrides the named one; null for none.</param>
     public static PlacementRules Of(string policy, string links, ImmutableArray<string> hosts, IPlacementPolicy? own) =>
-        new(own is null ? PolicyOf(policy)! : new TimedPolicy(own, s_ownPolicyWithin), ZoneLinks.Parse(links)!, hosts);
+        new(
+            own is null ? PolicyOf(policy)! : new TimedPolicy(own, s_customPolicyTimeout),
+            ZoneLinks.Parse(links)!,
+            hosts
+        );
 
-    /// <summary>Null where none has that name.</summary>
+    /// <summary>Returns the built-in policy with this name, or null if there is none.</summary>
     public static IPlacementPolicy? PolicyOf(string name) => Policies.FirstOrDefault(p => p.Name == name);
 
-    /// <summary>Nodes in the order of <see cref="Hosts"/>, then as they come.</summary>
+    /// <summary>Sorts nodes in the order of <see cref="Hosts"/>. The others follow in their given order.</summary>
     public ImmutableArray<MediaNode> Order(IEnumerable<MediaNode> nodes) =>
-        [.. nodes.OrderBy(n => Hosts.IndexOf(n.Name) is >= 0 and var place ? place : int.MaxValue)];
+        [.. nodes.OrderBy(n => Hosts.IndexOf(n.Name) is >= 0 and var index ? index : int.MaxValue)];
 }

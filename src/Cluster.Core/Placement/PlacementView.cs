@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Placement;
 
-/// <summary>All that is weighed, as it is at one moment.</summary>
-/// <param name="Nodes">In the order by which equals are told apart.</param>
+/// <summary>A snapshot of the nodes, rooms and links on which a placement decision is based.</summary>
+/// <param name="Nodes">The nodes, in the order that breaks ties.</param>
 /// <param name="Rooms">
 /// The media rooms of all conferences. Only those on the incarnations in <paramref name="Nodes"/> count.
 /// </param>
-/// <param name="Links">Between zones.</param>
-/// <param name="Now">The moment.</param>
+/// <param name="Links">The capacities of the links between zones.</param>
+/// <param name="Now">The time of the snapshot.</param>
 internal sealed record PlacementView(
     ImmutableArray<MediaNode> Nodes,
     IReadOnlyCollection<MediaRoom> Rooms,
@@ -19,48 +19,63 @@ internal sealed record PlacementView(
     /// <summary>Whether a room still exists. It ends with its node's incarnation, and with the media server.</summary>
     public bool Has(MediaRoom room) => Nodes.Any(n => n.IncarnationId == room.IncarnationId && n.HasRooms);
 
-    /// <summary>Load of a node, 1 being all that it is made for.</summary>
+    /// <summary>Returns a node's load, where 1 is its full capacity.</summary>
     public double LoadOf(MediaNode node) =>
         Rooms.Where(r => r.Uses(node.IncarnationId)).Sum(r => r.UnitsOn(node, Now)) / node.Units;
 
-    /// <summary>The units of a node that other conferences do not have for sure.</summary>
+    /// <summary>Returns the units of a node that are not guaranteed to other conferences.</summary>
     public double FreeOn(MediaNode node, string conference) =>
         node.Units - OthersOn(node, conference).Sum(room => room.UnitsOn(node, Now, onlySure: true));
 
-    /// <summary>For a room that is to move: its own node is not wanted, and only <paramref name="to"/> where that is given.</summary>
+    /// <summary>
+    /// Returns the view for moving a room. Its current node is excluded, and so are all nodes other than
+    /// <paramref name="to"/> if that is given.
+    /// </summary>
     public PlacementView Without(MediaRoom room, string? to) =>
         Barring(node =>
-            node.IncarnationId == room.IncarnationId ? "has it now"
-            : to is not null ? (node.Name == to ? null : "is not the one that was asked for")
-            : KeepsZone(room, node) ? null
-            : "is in another zone than its participants"
-        );
+        {
+            if (node.IncarnationId == room.IncarnationId)
+                return "has it now";
+            if (to is not null)
+                return node.Name == to ? null : "is not the one that was asked for";
+            return KeepsZone(room, node) ? null : "is in another zone than its participants";
+        });
 
-    /// <summary>With a reason for each node that is not wanted.</summary>
-    public PlacementView Barring(Func<MediaNode, string?> whyNot) =>
+    /// <summary>Returns the view with each node excluded for which the function returns a reason.</summary>
+    public PlacementView Barring(Func<MediaNode, string?> exclusionReason) =>
         this with
         {
-            Nodes = [.. Nodes.Select(node => node with { Barred = node.Barred ?? whyNot(node) })],
+            Nodes = [.. Nodes.Select(node => node with { Barred = node.Barred ?? exclusionReason(node) })],
         };
 
-    /// <summary>False if relays would bring the participants back at once from that node, to the zone that they have now.</summary>
-    public bool KeepsZone(MediaRoom room, MediaNode to) =>
-        room.Parts.IsEmpty
-        || Nodes.FirstOrDefault(node => node.IncarnationId == room.IncarnationId)
-            is not { Server: MediaServerState.Serves } home
-        || home.Zone == to.Zone;
+    /// <summary>
+    /// Returns false if a move to this node would be undone at once, because media relays would bring the participants
+    /// back to their current zone.
+    /// </summary>
+    public bool KeepsZone(MediaRoom room, MediaNode to)
+    {
+        if (room.Parts.IsEmpty)
+            return true;
+        var home = Nodes.FirstOrDefault(node => node.IncarnationId == room.IncarnationId);
+        return home is not { Server: MediaServerState.Serves } || home.Zone == to.Zone;
+    }
 
-    /// <summary>The first link that would carry more than it can if a conference were on that node; null for none.</summary>
-    public string? OverloadedLink(MediaNode node, string conference, int people, PeopleByZone zones) =>
-        Links.Overloaded(node.Zone, people, zones, PlacedBut(conference));
+    /// <summary>
+    /// Returns the rejection reason for the first link that a conference on this node would overload, or null if there
+    /// is none.
+    /// </summary>
+    public string? OverloadedLink(MediaNode node, string conference, int participants, PeopleByZone zones) =>
+        Links.Overloaded(node.Zone, participants, zones, PlacedExcept(conference));
 
-    /// <summary>What a link carries for all conferences but one, in Mbit/s.</summary>
-    public double Carried((string, string) link, string? but = null) => ZoneLinks.Carried(link, PlacedBut(but));
+    /// <summary>Returns the Mbit/s that a link carries, optionally without one conference.</summary>
+    public double Carried((string, string) link, string? but = null) => ZoneLinks.Carried(link, PlacedExcept(but));
 
-    /// <summary>Each node with what it carries, and would carry with a conference more.</summary>
-    /// <param name="conference">Its own room, if it has one, does not count.</param>
-    /// <param name="size">What it will be.</param>
-    /// <param name="zones">Where its people are.</param>
+    /// <summary>
+    /// Returns each node as a candidate, with its current load and its load with the conference added.
+    /// </summary>
+    /// <param name="conference">The conference's name. Its existing room, if any, is not counted.</param>
+    /// <param name="size">The conference's expected size.</param>
+    /// <param name="zones">The participants' zones.</param>
     public ImmutableArray<PlacementCandidate> Weigh(string conference, ExpectedSize size, PeopleByZone zones)
     {
         return
@@ -78,21 +93,21 @@ internal sealed record PlacementView(
                     Load = units / node.Units,
                     LoadAfter = (units + size.Units) / node.Units,
                     Conferences = others.Count,
-                    Obstacle = node.Obstacle
-                        ?? (
-                            size.Needs > free
-                                ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free")
-                                : OverloadedLink(node, conference, size.People, zones)
-                        ),
+                    Obstacle = node.Obstacle ?? CapacityObstacle(node, free),
                 };
             }),
         ];
+
+        string? CapacityObstacle(MediaNode node, double free) =>
+            size.Needs > free
+                ? FormattableString.Invariant($"has {Math.Max(0, free):0} of {node.Units:0} units free")
+                : OverloadedLink(node, conference, size.People, zones);
     }
 
     private IEnumerable<MediaRoom> OthersOn(MediaNode node, string conference) =>
         Rooms.Where(room => room.Uses(node.IncarnationId) && room.Conference != conference);
 
-    private IEnumerable<(string Zone, MediaRoom Room)> PlacedBut(string? conference) =>
+    private IEnumerable<(string Zone, MediaRoom Room)> PlacedExcept(string? conference) =>
         Nodes
             .Where(node => node.HasRooms)
             .Join(

@@ -2,15 +2,18 @@ using System.Collections.Immutable;
 
 namespace ActorCluster.Placement;
 
-/// <summary>Decides which node a conference's media room goes to. No clock, store or network: all comes in, the decision and its figures go out.</summary>
+/// <summary>
+/// Decides on which node a conference's media room is placed. It is a pure function, without clock, database or
+/// network.
+/// </summary>
 internal static class Placer
 {
-    /// <param name="conference">Its name.</param>
-    /// <param name="size">What it will be.</param>
-    /// <param name="zones">Where its people are.</param>
-    /// <param name="view">What there is. A room that the conference has already does not count.</param>
+    /// <param name="conference">The conference's name.</param>
+    /// <param name="size">The conference's expected size.</param>
+    /// <param name="zones">The participants' zones.</param>
+    /// <param name="view">The current nodes and rooms. The conference's existing room, if any, is not counted.</param>
     /// <param name="policy">Chooses among the nodes that can take it.</param>
-    /// <param name="random">Draws between equals; null: the first is taken.</param>
+    /// <param name="random">Breaks ties; null to take the first of the equal nodes.</param>
     public static PlacementDecision Decide(
         string conference,
         ExpectedSize size,
@@ -30,8 +33,8 @@ internal static class Placer
             IsAnnounced = size.IsAnnounced,
             Candidates = nodes,
         };
-        var able = nodes.Where(n => n.Obstacle is null).ToImmutableArray();
-        if (able.IsEmpty && CanSpread(conference, size, view))
+        var eligible = nodes.Where(n => n.Obstacle is null).ToImmutableArray();
+        if (eligible.IsEmpty && CanSpread(conference, size, view))
             return Decide(
                 conference,
                 size.Spreading(),
@@ -40,19 +43,23 @@ internal static class Placer
                 policy,
                 random
             );
-        if (able.IsEmpty)
-            return decision with { Reason = Refusal(decision, size), LacksServer = !view.Nodes.Any(n => n.HasRooms) };
+        if (eligible.IsEmpty)
+            return decision with
+            {
+                Reason = RejectionReason(decision, size),
+                LacksServer = !view.Nodes.Any(n => n.HasRooms),
+            };
 
         var question = new PlacementQuestion
         {
             Conference = conference,
             People = size.People,
             Units = size.Units,
-            Candidates = able,
+            Candidates = eligible,
             Random = random,
         };
-        var (node, fault) = Ask(policy, question);
-        var by = node is null ? WeightedParticipants.Instance : policy;
+        var (node, note) = CallPolicy(policy, question);
+        var decidingPolicy = node is null ? WeightedParticipants.Instance : policy;
         node ??= WeightedParticipants.Instance.Choose(question);
         var chosen = view.Nodes.First(n => n.Name == node && n.Obstacle is null);
         return decision with
@@ -61,19 +68,24 @@ internal static class Placer
             IncarnationId = chosen.IncarnationId,
             HasRelays = chosen.HasRelays,
             Reason = FormattableString.Invariant(
-                $"by {by.Name} for {size.People} people {size.Source} ({size.Units:0} units){fault}"
+                $"by {decidingPolicy.Name} for {size.People} people {size.Source} ({size.Units:0} units){note}"
             ),
         };
     }
 
-    /// <summary>Several servers with relays have room for it together.</summary>
+    /// <summary>
+    /// Returns whether the servers with media relays together have enough free capacity for the conference.
+    /// </summary>
     private static bool CanSpread(string conference, ExpectedSize size, PlacementView view) =>
         size.Needs > size.Spreading().Needs
         && view.Nodes.Where(node => node is { HasRelays: true, Obstacle: null })
             .Sum(node => Math.Max(0, view.FreeOn(node, conference))) >= size.Needs;
 
-    /// <summary>A policy of a program's own may do anything, and costs no conference by it.</summary>
-    private static (string? Node, string Fault) Ask(IPlacementPolicy policy, PlacementQuestion question)
+    /// <summary>
+    /// Calls a policy, which may be the application's and may fail in any way. A failure yields no node and a note for
+    /// the reason, so that the default policy can place the conference.
+    /// </summary>
+    private static (string? Node, string Note) CallPolicy(IPlacementPolicy policy, PlacementQuestion question)
     {
         var name = policy.GetType().Name;
         try
@@ -92,7 +104,7 @@ internal static class Placer
         }
     }
 
-    private static string Refusal(PlacementDecision decision, ExpectedSize size)
+    private static string RejectionReason(PlacementDecision decision, ExpectedSize size)
     {
         if (decision.Candidates.IsEmpty)
             return "no node is up. Start one";

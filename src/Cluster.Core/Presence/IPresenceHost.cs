@@ -2,24 +2,24 @@ using ActorCluster.Entities;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Presence in the cluster, as this node reaches it. Thread-safe; no call blocks.</summary>
+/// <summary>This node's access to the presence of all users in the cluster. Thread-safe; no call blocks.</summary>
 internal interface IPresenceHost
 {
-    /// <summary>A connection of the user began on this node.</summary>
+    /// <summary>Records that a connection of the user has opened on this node.</summary>
     void Connected(string user);
 
-    /// <summary>One ended.</summary>
+    /// <summary>Records that a connection of the user has closed on this node.</summary>
     void Disconnected(string user);
 
-    /// <summary>What others may know of these people, each once, in ordinal order.</summary>
-    /// <exception cref="HostException">As above; nothing takes effect.</exception>
+    /// <summary>Returns the presence of users as others may see it, each user once and in ordinal order.</summary>
+    /// <exception cref="HostException">No reply arrived in time.</exception>
     Task<IReadOnlyList<PersonPresence>> PresenceOfAsync(IReadOnlyCollection<string> users);
 
-    /// <summary>Sets the status of a user; durable when the task completes.</summary>
-    /// <returns>True.</returns>
-    /// <exception cref="HostException">As above.</exception>
+    /// <summary>Sets a user's status, which is durable when the task completes.</summary>
+    /// <returns>Always true.</returns>
+    /// <exception cref="HostException">No reply arrived in time. The status may have been set.</exception>
     Task<bool> SetPresenceAsync(string user, Availability show, string text);
 
-    /// <summary>Sets whom a listener watches, in place of those before; nobody ends it.</summary>
+    /// <summary>Replaces the users whom a listener watches. An empty list unsubscribes the listener.</summary>
     void Watch(IPresenceListener listener, IReadOnlyList<string> users);
 }

@@ -1,8 +1,10 @@
 namespace ActorCluster.Presence;
 
-/// <summary>Somebody on this node who watches people.</summary>
+/// <summary>A subscriber on this node to the presence of some users.</summary>
 internal interface IPresenceListener
 {
-    /// <summary>How they are now. Called first for all of them, then for those of whom something has changed.</summary>
+    /// <summary>
+    /// Receives users' current presence: first for all watched users, and then for those whose presence has changed.
+    /// </summary>
     void PresenceChanged(IReadOnlyList<PersonPresence> people);
 }

@@ -5,7 +5,9 @@ namespace ActorCluster.Presence;
 /// <param name="IsOnline">Whether the user is connected to a node and not invisible.</param>
 public sealed record PersonPresence(string User, bool IsOnline)
 {
-    /// <summary>The availability that the user has set; <see cref="Availability.Available"/> while they are offline.</summary>
+    /// <summary>
+    /// The availability that the user has set; <see cref="Availability.Available"/> while they are offline.
+    /// </summary>
     public Availability Show { get; init; }
 
     /// <summary>The user's status text; empty if there is none, and while they are offline.</summary>

@@ -6,37 +6,52 @@ using Akka.Event;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Presence of one bucket of users: who is connected, as the nodes say that hold the connections, and what they say of themselves.</summary>
-/// <remarks>One that begins anew asks each node first and answers nobody before: else all its users would seem gone for a moment.</remarks>
+/// <summary>
+/// The sharded actor with the presence of one bucket of users, who are assigned to buckets by a hash of their id. It
+/// tracks who is connected, as the nodes with the connections announce it, and the status that each user has set.
+/// </summary>
+/// <remarks>
+/// A bucket that starts asks every node for its connected users before it replies to any query. Otherwise all of its
+/// users would appear offline for a moment.
+/// </remarks>
 internal sealed class PresenceBucket : UntypedActor, IWithTimers
 {
     private const int WaitingMax = 4_096;
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan LoadAgainAfter = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan WatcherPatience = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a starting bucket waits for the nodes' announcements.</summary>
+    private static readonly TimeSpan AnnouncementTimeout = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ReloadDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WatcherTimeout = TimeSpan.FromSeconds(10);
 
     private readonly string _bucket;
     private readonly PresenceStore _store;
     private readonly TimeProvider _time;
     private readonly Func<Member, bool> _mayHoldUsers;
-    private readonly long _life = Random.Shared.NextInt64(1, long.MaxValue);
+
+    /// <summary>Identifies this run of the bucket, so that watchers notice a restart.</summary>
+    private readonly long _runId = Random.Shared.NextInt64(1, long.MaxValue);
     private readonly PresenceDirectory _directory = new();
-    private readonly Dictionary<string, PresenceSaid> _said = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PresenceSaid> _statuses = new(StringComparer.Ordinal);
     private readonly Dictionary<IActorRef, Watcher> _watchers = [];
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly JournalStore _writer = JournalStore.Of(Context.System);
-    private readonly HashSet<UniqueAddress> _unheard = [];
+    private readonly HashSet<UniqueAddress> _awaitedNodes = [];
 
-    /// <summary>Users who were erased while they counted as connected. The end of that stay is not recorded.</summary>
+    /// <summary>
+    /// The users who were erased while they were online. Their last-seen time is not stored when they disconnect.
+    /// </summary>
     private readonly HashSet<string> _erasedOnline = new(StringComparer.Ordinal);
     private bool _isLoaded;
     private readonly Queue<(PresenceQuestion Question, IActorRef Asker)> _waiting = new();
 
-    /// <param name="bucket">Its name.</param>
-    /// <param name="store">Keeps what users say of themselves.</param>
-    /// <param name="time">For timeouts and for when a user was last seen.</param>
-    /// <param name="mayHoldUsers">Which members are asked. Others of the application's cluster could not read the question.</param>
+    /// <param name="bucket">The bucket's name.</param>
+    /// <param name="store">Stores the users' statuses and last-seen times.</param>
+    /// <param name="time">The clock for timeouts and last-seen times.</param>
+    /// <param name="mayHoldUsers">
+    /// Selects the members to ask for their connected users. Other members of the application's Akka cluster could not
+    /// deserialize the request.
+    /// </param>
     public PresenceBucket(string bucket, PresenceStore store, TimeProvider time, Func<Member, bool> mayHoldUsers)
     {
         _bucket = bucket;
@@ -49,24 +64,26 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
 
     private TimeSpan Now => _time.GetElapsedTime(0);
 
-    /// <summary>All that is to be known was heard and read. Before, somebody would seem gone, or show himself although he wants to be invisible.</summary>
-    private bool IsSure => _isLoaded && _unheard.Count == 0;
+    /// <summary>
+    /// Whether the statuses are loaded and all nodes have announced their users. Until then, a connected user could
+    /// appear offline, or an invisible user online.
+    /// </summary>
+    private bool IsReady => _isLoaded && _awaitedNodes.Count == 0;
 
     protected override void PreStart()
     {
-        foreach (
-            var member in _cluster.State.Members.Where(m =>
-                m.Status is MemberStatus.Up or MemberStatus.Leaving && !_cluster.State.Unreachable.Contains(m)
-            )
-        )
+        var reachable = _cluster.State.Members.Where(member =>
+            member.Status is MemberStatus.Up or MemberStatus.Leaving && !_cluster.State.Unreachable.Contains(member)
+        );
+        foreach (var member in reachable)
         {
             if (!_mayHoldUsers(member))
                 continue;
-            _unheard.Add(member.UniqueAddress);
+            _awaitedNodes.Add(member.UniqueAddress);
             Context.ActorSelection(PresenceRegion.HolderOn(member.Address)).Tell(new PresenceRequest(_bucket));
         }
         Load();
-        Timers.StartSingleTimer(nameof(Enough), Enough.Instance, Patience);
+        Timers.StartSingleTimer(nameof(StopWaiting), StopWaiting.Instance, AnnouncementTimeout);
     }
 
     protected override void OnReceive(object message)
@@ -74,64 +91,68 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         switch (message)
         {
             case PresenceAnnouncement announced:
-                Tell(_directory.Announced(announced.Node, announced.Version, announced.Users, Now));
-                if (_unheard.Remove(announced.Node))
-                    AnswerWaiting();
-                KeepLooking();
+                NotifyWatchers(_directory.Announced(announced.Node, announced.Version, announced.Users, Now));
+                if (_awaitedNodes.Remove(announced.Node))
+                    ReplyToWaiting();
+                EnsureSweepTimer();
                 break;
-            case PresenceQuestion question when IsSure:
-                Answer(question, Sender);
+            case PresenceQuestion lookup when IsReady:
+                Reply(lookup, Sender);
                 break;
-            case PresenceQuestion question when _waiting.Count < WaitingMax: // Else it is asked again.
-                _waiting.Enqueue((question, Sender));
+            case PresenceQuestion lookup when _waiting.Count < WaitingMax:
+                // A query that does not fit into the queue is dropped, and its caller retries.
+                _waiting.Enqueue((lookup, Sender));
                 break;
-            case PresenceWord { Erases: true } word:
-                if (_directory.IsOnline(word.User))
-                    _erasedOnline.Add(word.User);
-                Write(word, PresenceSaid.Nothing, _store.Delete(word.User));
+            case PresenceWord { Erases: true } command:
+                if (_directory.IsOnline(command.User))
+                    _erasedOnline.Add(command.User);
+                Write(command, PresenceSaid.Nothing, _store.Delete(command.User));
                 break;
-            case PresenceWord word:
-                var before = _said.GetValueOrDefault(word.User, PresenceSaid.Nothing);
-                var said = before with { Show = word.Show, Text = word.Text };
-                if (word.Show == Availability.Invisible && before.Show != Availability.Invisible)
-                    said = said with { SeenUnixMs = _time.GetUtcNow().ToUnixTimeMilliseconds() }; // As if he had gone now.
-                Write(word, said, _store.Save(word.User, said));
+            case PresenceWord command:
+                var before = _statuses.GetValueOrDefault(command.User, PresenceSaid.Nothing);
+                var status = before with { Show = command.Show, Text = command.Text };
+
+                // To others, a user who becomes invisible appears to go offline now.
+                if (command.Show == Availability.Invisible && before.Show != Availability.Invisible)
+                    status = status with { SeenUnixMs = _time.GetUtcNow().ToUnixTimeMilliseconds() };
+                Write(command, status, _store.Save(command.User, status));
                 break;
-            case Written { Said: { } written } word:
-                _said[word.Word.User] = written;
-                Sender.Tell(new PresenceAnswer(word.Word.Number, []));
-                Tell([word.Word.User]);
+            case Written { Status: { } saved } written:
+                _statuses[written.Command.User] = saved;
+                Sender.Tell(new PresenceAnswer(written.Command.Number, []));
+                NotifyWatchers([written.Command.User]);
                 break;
-            case Written: // The store is away: the word is said again until it is back, or given up.
+            case Written:
+                // The database is unavailable. The caller retries until its timeout.
                 break;
             case PresenceWatch watch:
-                Take(watch);
-                KeepLooking();
+                OnWatch(watch);
+                EnsureSweepTimer();
                 break;
             case PresenceNotice notice:
                 foreach (var node in _directory.NodesOf(notice.User))
                     Context.ActorSelection(PresenceRegion.HolderOn(node.Address)).Tell(notice);
                 break;
-            case Loaded { People: { } people }:
-                foreach (var (user, kept) in people)
-                    _said.TryAdd(user, kept);
+            case Loaded { Statuses: { } statuses }:
+                foreach (var (user, stored) in statuses)
+                    _statuses.TryAdd(user, stored);
                 _isLoaded = true;
-                AnswerWaiting();
+                ReplyToWaiting();
                 break;
             case Loaded:
-                Timers.StartSingleTimer(nameof(Reload), Reload.Instance, LoadAgainAfter);
+                Timers.StartSingleTimer(nameof(Reload), Reload.Instance, ReloadDelay);
                 break;
             case Reload:
                 Load();
                 break;
-            case Look:
-                SeeWhoIsGone();
+            case Sweep:
+                RunSweep();
                 if (_watchers.Count == 0 && _directory.HasNobody)
-                    Timers.Cancel(nameof(Look));
+                    Timers.Cancel(nameof(Sweep));
                 break;
-            case Enough:
-                _unheard.Clear();
-                AnswerWaiting();
+            case StopWaiting:
+                _awaitedNodes.Clear();
+                ReplyToWaiting();
                 break;
             case StopBucket:
                 Context.Stop(Self);
@@ -139,25 +160,33 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         }
     }
 
-    private void KeepLooking()
+    private void EnsureSweepTimer()
     {
-        if (!Timers.IsTimerActive(nameof(Look)))
-            Timers.StartPeriodicTimer(nameof(Look), Look.Instance, LookEvery);
+        if (!Timers.IsTimerActive(nameof(Sweep)))
+            Timers.StartPeriodicTimer(nameof(Sweep), Sweep.Instance, SweepInterval);
     }
 
     private void Load() =>
-        _store.LoadAsync(_bucket).PipeTo(Self, Self, people => new Loaded(people), _ => new Loaded(null));
+        _store.LoadAsync(_bucket).PipeTo(Self, Self, statuses => new Loaded(statuses), _ => new Loaded(null));
 
-    private void Write(PresenceWord word, PresenceSaid said, StoreStatement statement) =>
+    private void Write(PresenceWord command, PresenceSaid status, StoreStatement statement) =>
         _writer
             .WriteAsync(new StatementWork(statement, CancellationToken.None))
-            .PipeTo(Self, Sender, () => new Written(word, said), _ => new Written(word, null));
+            .PipeTo(Self, Sender, () => new Written(command, status), _ => new Written(command, null));
 
-    private void SeeWhoIsGone()
+    /// <summary>
+    /// Drops expired watchers, records the users who have gone offline, and bounds the cached statuses.
+    /// </summary>
+    private void RunSweep()
     {
-        foreach (var silent in _watchers.Where(w => Now - w.Value.At > WatcherPatience).Select(w => w.Key).ToList())
-            _watchers.Remove(silent);
-        if (!IsSure)
+        foreach (
+            var expired in _watchers
+                .Where(watcher => Now - watcher.Value.RenewedAt > WatcherTimeout)
+                .Select(watcher => watcher.Key)
+                .ToList()
+        )
+            _watchers.Remove(expired);
+        if (!IsReady)
             return;
         var gone = _directory.Gone(IsLive, Now);
         if (gone.Count == 0)
@@ -167,88 +196,95 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         {
             if (_erasedOnline.Remove(user))
                 continue;
-            var said = _said.GetValueOrDefault(user, PresenceSaid.Nothing);
-            if (said.Show == Availability.Invisible)
-                continue; // It would tell when he was there.
-            _said[user] = said with { SeenUnixMs = now };
-            _ = _writer.WriteAsync(new StatementWork(_store.Seen(user, now), CancellationToken.None)); // While the store is away it is known here alone.
+            var status = _statuses.GetValueOrDefault(user, PresenceSaid.Nothing);
+            if (status.Show == Availability.Invisible)
+                continue; // A last-seen time would reveal when the invisible user was connected.
+            _statuses[user] = status with { SeenUnixMs = now };
+
+            // If the database is unavailable, only this actor knows the time.
+            _ = _writer.WriteAsync(new StatementWork(_store.Seen(user, now), CancellationToken.None));
         }
-        Tell(gone);
-        if (_said.Count <= 2 * PresenceStore.PeopleMax)
+        NotifyWatchers(gone);
+        if (_statuses.Count <= 2 * PresenceStore.PeopleMax)
             return;
-        foreach (
-            var user in _said
-                .Where(s => !_directory.IsOnline(s.Key))
-                .OrderBy(s => s.Value.SeenUnixMs)
-                .Take(_said.Count - PresenceStore.PeopleMax)
-                .Select(s => s.Key)
-                .ToList()
-        )
-            _said.Remove(user);
+        var longestOffline = _statuses
+            .Where(entry => !_directory.IsOnline(entry.Key))
+            .OrderBy(entry => entry.Value.SeenUnixMs)
+            .Take(_statuses.Count - PresenceStore.PeopleMax)
+            .Select(entry => entry.Key)
+            .ToList();
+        foreach (var user in longestOffline)
+            _statuses.Remove(user);
     }
 
-    private void Take(PresenceWatch watch)
+    /// <summary>
+    /// Registers or renews the sender's watch, and sends the presence of the users that are new to it.
+    /// </summary>
+    private void OnWatch(PresenceWatch watch)
     {
         if (watch.Users.Count == 0)
         {
             _watchers.Remove(Sender);
             return;
         }
-        if (!IsSure)
-            return; // It asks again.
+        if (!IsReady)
+            return; // The watcher renews its watch every 2 s.
         var known = _watchers.GetValueOrDefault(Sender);
         var users = watch.Users.ToHashSet(StringComparer.Ordinal);
         _watchers[Sender] = new Watcher(users, Now);
-        var isKnown = watch.Life == _life && known is not null;
-        if (users.Where(user => !isKnown || !known!.Users.Contains(user)).Select(Of).ToList() is { Count: > 0 } people)
-            Sender.Tell(new PresenceNews(_bucket, _life, people));
+        var isKnown = watch.Life == _runId && known is not null;
+        if (
+            users.Where(user => !isKnown || !known!.Users.Contains(user)).Select(PresenceOf).ToList() is
+            { Count: > 0 } presences
+        )
+            Sender.Tell(new PresenceNews(_bucket, _runId, presences));
     }
 
-    /// <summary>Tells those who watch them.</summary>
-    private void Tell(IReadOnlyList<string> users)
+    /// <summary>Sends the current presence of users to the nodes that watch them.</summary>
+    private void NotifyWatchers(IReadOnlyList<string> users)
     {
-        if (users.Count == 0 || !IsSure)
+        if (users.Count == 0 || !IsReady)
             return;
         foreach (var (watcher, watched) in _watchers)
-            if (users.Where(watched.Users.Contains).Select(Of).ToList() is { Count: > 0 } people)
-                watcher.Tell(new PresenceNews(_bucket, _life, people));
+            if (users.Where(watched.Users.Contains).Select(PresenceOf).ToList() is { Count: > 0 } presences)
+                watcher.Tell(new PresenceNews(_bucket, _runId, presences));
     }
 
-    private void AnswerWaiting()
+    private void ReplyToWaiting()
     {
-        while (IsSure && _waiting.TryDequeue(out var waiting))
-            Answer(waiting.Question, waiting.Asker);
+        while (IsReady && _waiting.TryDequeue(out var waiting))
+            Reply(waiting.Question, waiting.Asker);
     }
 
-    private void Answer(PresenceQuestion question, IActorRef asker) =>
-        asker.Tell(new PresenceAnswer(question.Number, [.. question.Users.Select(Of)]));
+    private void Reply(PresenceQuestion lookup, IActorRef sender) =>
+        sender.Tell(new PresenceAnswer(lookup.Number, [.. lookup.Users.Select(PresenceOf)]));
 
-    private PersonPresence Of(string user)
+    private PersonPresence PresenceOf(string user)
     {
-        var said = _said.GetValueOrDefault(user, PresenceSaid.Nothing);
-        return _directory.IsOnline(user) && said.Show != Availability.Invisible
-            ? new PersonPresence(user, true) { Show = said.Show, Text = said.Text }
+        var status = _statuses.GetValueOrDefault(user, PresenceSaid.Nothing);
+        return _directory.IsOnline(user) && status.Show != Availability.Invisible
+            ? new PersonPresence(user, true) { Show = status.Show, Text = status.Text }
             : new PersonPresence(user, false)
             {
-                LastSeen = said.SeenUnixMs == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(said.SeenUnixMs),
+                LastSeen = status.SeenUnixMs == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(status.SeenUnixMs),
             };
     }
 
     private bool IsLive(UniqueAddress node) =>
-        _cluster.State.Members.Any(m =>
-            m.UniqueAddress.Equals(node) && m.Status is not (MemberStatus.Down or MemberStatus.Removed)
+        _cluster.State.Members.Any(member =>
+            member.UniqueAddress.Equals(node) && member.Status is not (MemberStatus.Down or MemberStatus.Removed)
         );
 
-    private sealed record Watcher(HashSet<string> Users, TimeSpan At);
+    private sealed record Watcher(HashSet<string> Users, TimeSpan RenewedAt);
 
-    /// <param name="People">Null: the store did not answer.</param>
-    private sealed record Loaded(IReadOnlyList<(string User, PresenceSaid Said)>? People)
+    /// <param name="Statuses">The stored statuses; null if the database was unavailable.</param>
+    private sealed record Loaded(IReadOnlyList<(string User, PresenceSaid Said)>? Statuses)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
-    /// <param name="Word">What was said.</param>
-    /// <param name="Said">As it is kept now; null: the store did not answer.</param>
-    private sealed record Written(PresenceWord Word, PresenceSaid? Said)
+    /// <param name="Command">The command that caused the write.</param>
+    /// <param name="Status">The status as it is now stored; null if the database was unavailable.</param>
+    private sealed record Written(PresenceWord Command, PresenceSaid? Status)
         : INoSerializationVerificationNeeded,
             IDeadLetterSuppression;
 
@@ -257,13 +293,13 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         public static readonly Reload Instance = new();
     }
 
-    private sealed class Look : INoSerializationVerificationNeeded
+    private sealed class Sweep : INoSerializationVerificationNeeded
     {
-        public static readonly Look Instance = new();
+        public static readonly Sweep Instance = new();
     }
 
-    private sealed class Enough : INoSerializationVerificationNeeded
+    private sealed class StopWaiting : INoSerializationVerificationNeeded
     {
-        public static readonly Enough Instance = new();
+        public static readonly StopWaiting Instance = new();
     }
 }

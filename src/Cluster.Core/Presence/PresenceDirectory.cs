@@ -2,66 +2,81 @@ using Akka.Cluster;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Who of one group of users is connected, as the nodes that hold the connections say.</summary>
-/// <remarks>Not thread-safe. Of each node the higher version wins; a node that is gone, or silent for too long, has nobody.</remarks>
+/// <summary>
+/// Tracks which users of one bucket are connected, from the announcements of the nodes that have their connections.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. For each node, the announcement with the highest version counts. A node that has left the cluster,
+/// or has announced nothing for <see cref="SilenceMax"/>, has no connected users.
+/// </remarks>
 internal sealed class PresenceDirectory
 {
-    /// <summary>Nodes repeat what they hold three times in this time.</summary>
+    /// <summary>How long an announcement is valid. Nodes repeat theirs three times in this period.</summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(60);
 
-    /// <summary>So long whoever has lost his last connection still counts as connected: a client that changes the node is there again by then, and nobody sees it flicker.</summary>
+    /// <summary>
+    /// How long a user stays online after their last connection closes. A client that changes nodes reconnects within
+    /// this time, so its presence does not flicker.
+    /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    private readonly SortedDictionary<UniqueAddress, Holding> _nodes = [];
-    private readonly Dictionary<string, TimeSpan> _lost = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<UniqueAddress, NodeUsers> _nodes = [];
+    private readonly Dictionary<string, TimeSpan> _disconnectedAt = new(StringComparer.Ordinal);
 
-    /// <summary>Nobody counts as connected.</summary>
-    public bool HasNobody => _lost.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
+    /// <summary>Whether no user is online.</summary>
+    public bool HasNobody => _disconnectedAt.Count == 0 && _nodes.Values.All(node => node.Users.Count == 0);
 
-    /// <summary>Takes what a node holds, in place of what it held before.</summary>
-    /// <returns>Users who are connected now and were not before.</returns>
+    /// <summary>Replaces the users who are connected to a node.</summary>
+    /// <returns>The users who have come online.</returns>
     public IReadOnlyList<string> Announced(UniqueAddress node, long version, IEnumerable<string> users, TimeSpan now)
     {
         if (_nodes.TryGetValue(node, out var known) && known.Version > version)
             return [];
-        var after = users.ToHashSet(StringComparer.Ordinal);
-        var come = after.Where(user => !IsOnline(user)).ToList();
-        // Also when it has nobody left: an announcement of before that comes late is known by the version.
-        _nodes[node] = new Holding(version, after, now);
-        foreach (var user in after)
-            _lost.Remove(user);
+        var connected = users.ToHashSet(StringComparer.Ordinal);
+        var cameOnline = connected.Where(user => !IsOnline(user)).ToList();
+        // Keep the entry even if it has no users, so that a delayed older announcement is recognized by its version.
+        _nodes[node] = new NodeUsers(version, connected, now);
+        foreach (var user in connected)
+            _disconnectedAt.Remove(user);
         if (known is not null)
-            Lose(known.Users, now);
-        return come;
+            StartGracePeriods(known.Users, now);
+        return cameOnline;
     }
 
-    /// <summary>Forgets nodes that are gone. To be called some times a second.</summary>
-    /// <returns>Users who are connected no more.</returns>
+    /// <summary>
+    /// Forgets the nodes that are gone, and ends expired grace periods. Call it a few times a second.
+    /// </summary>
+    /// <returns>The users who have gone offline.</returns>
     public IReadOnlyList<string> Gone(Func<UniqueAddress, bool> isLive, TimeSpan now)
     {
-        foreach (var (node, holding) in _nodes.Where(n => !isLive(n.Key) || now - n.Value.At > SilenceMax).ToList())
+        foreach (
+            var (node, entry) in _nodes
+                .Where(entry => !isLive(entry.Key) || now - entry.Value.AnnouncedAt > SilenceMax)
+                .ToList()
+        )
         {
             _nodes.Remove(node);
-            Lose(holding.Users, now);
+            StartGracePeriods(entry.Users, now);
         }
-        var gone = _lost.Where(l => now - l.Value >= Grace).Select(l => l.Key).ToList();
+        var gone = _disconnectedAt.Where(entry => now - entry.Value >= Grace).Select(entry => entry.Key).ToList();
         foreach (var user in gone)
-            _lost.Remove(user);
+            _disconnectedAt.Remove(user);
         return gone;
     }
 
-    public bool IsOnline(string user) => _lost.ContainsKey(user) || _nodes.Values.Any(n => n.Users.Contains(user));
+    public bool IsOnline(string user) =>
+        _disconnectedAt.ContainsKey(user) || _nodes.Values.Any(entry => entry.Users.Contains(user));
 
-    /// <summary>Nodes that hold a user connected.</summary>
+    /// <summary>Returns the nodes to which a user is connected.</summary>
     public IEnumerable<UniqueAddress> NodesOf(string user) =>
-        _nodes.Where(n => n.Value.Users.Contains(user)).Select(n => n.Key);
+        _nodes.Where(entry => entry.Value.Users.Contains(user)).Select(entry => entry.Key);
 
-    private void Lose(IEnumerable<string> users, TimeSpan now)
+    private void StartGracePeriods(IEnumerable<string> users, TimeSpan now)
     {
         foreach (var user in users)
-            if (!_nodes.Values.Any(n => n.Users.Contains(user)))
-                _lost[user] = now;
+            if (!_nodes.Values.Any(entry => entry.Users.Contains(user)))
+                _disconnectedAt[user] = now;
     }
 
-    private sealed record Holding(long Version, HashSet<string> Users, TimeSpan At);
+    private sealed record NodeUsers(long Version, HashSet<string> Users, TimeSpan AnnouncedAt);
 }

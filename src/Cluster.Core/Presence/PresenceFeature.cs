@@ -8,7 +8,7 @@ using Akka.Actor;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Who is online.</summary>
+/// <summary>Starts the shard region that tracks which users are online, and creates its table.</summary>
 internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : RegionFeature(node, PresenceRegion.TypeName)
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("presence", 1, PresenceStore.Statements)];

@@ -2,35 +2,41 @@ using Akka.Cluster;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Whom this node holds connected, and which buckets have not heard of it yet. Thread-safe.</summary>
+/// <summary>
+/// Counts each user's connections on this node, and tracks which presence buckets need a new announcement. Thread-safe.
+/// </summary>
 internal sealed class PresenceHoldings
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, SortedDictionary<string, int>> _held = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SortedDictionary<string, int>> _connectionsByBucket = new(
+        StringComparer.Ordinal
+    );
     private readonly HashSet<string> _changed = new(StringComparer.Ordinal);
     private TimeSpan _nextRepeat;
     private long _version;
 
-    /// <summary>A connection of a user began (+1) or ended (-1).</summary>
-    public void Change(string user, int by)
+    /// <summary>Records that a connection of a user has opened (+1) or closed (-1).</summary>
+    public void Change(string user, int delta)
     {
         var bucket = PresenceRegion.BucketOf(user);
         lock (_lock)
         {
-            if (!_held.TryGetValue(bucket, out var users))
-                users = _held[bucket] = new SortedDictionary<string, int>(StringComparer.Ordinal);
-            var count = users.GetValueOrDefault(user) + by;
+            if (!_connectionsByBucket.TryGetValue(bucket, out var users))
+                users = _connectionsByBucket[bucket] = new SortedDictionary<string, int>(StringComparer.Ordinal);
+            var count = users.GetValueOrDefault(user) + delta;
             if (count > 0)
                 users[user] = count;
             else
                 users.Remove(user);
-            // Another session of a user who is here already is no news.
-            if (by > 0 ? count == 1 : count == 0)
+            // Only a user's first and last connection change what is announced.
+            if (delta > 0 ? count == 1 : count == 0)
                 _changed.Add(bucket);
         }
     }
 
-    /// <summary>What is to be said now: buckets that changed, and now and then all.</summary>
+    /// <summary>
+    /// Returns the announcements to send now: those of buckets that have changed, and periodically all.
+    /// </summary>
     public IReadOnlyList<PresenceAnnouncement> News(UniqueAddress self, TimeSpan now)
     {
         lock (_lock)
@@ -38,28 +44,31 @@ internal sealed class PresenceHoldings
             if (now >= _nextRepeat)
             {
                 _nextRepeat = now + (PresenceDirectory.SilenceMax / 3);
-                foreach (var (bucket, users) in _held)
+                foreach (var (bucket, users) in _connectionsByBucket)
                     if (users.Count > 0)
                         _changed.Add(bucket);
             }
             if (_changed.Count == 0)
                 return [];
-            var news = _changed.Order(StringComparer.Ordinal).Select(bucket => Of(bucket, self)).ToList();
+            var announcements = _changed
+                .Order(StringComparer.Ordinal)
+                .Select(bucket => CreateAnnouncement(bucket, self))
+                .ToList();
             foreach (var bucket in _changed)
-                if (_held[bucket].Count == 0)
-                    _held.Remove(bucket);
+                if (_connectionsByBucket[bucket].Count == 0)
+                    _connectionsByBucket.Remove(bucket);
             _changed.Clear();
-            return news;
+            return announcements;
         }
     }
 
-    /// <summary>What is held of one bucket, perhaps nobody.</summary>
+    /// <summary>Returns the announcement for one bucket, which may have no users.</summary>
     public PresenceAnnouncement Answer(string bucket, UniqueAddress self)
     {
         lock (_lock)
-            return Of(bucket, self);
+            return CreateAnnouncement(bucket, self);
     }
 
-    private PresenceAnnouncement Of(string bucket, UniqueAddress self) =>
-        new(bucket, self, ++_version, _held.TryGetValue(bucket, out var users) ? [.. users.Keys] : []);
+    private PresenceAnnouncement CreateAnnouncement(string bucket, UniqueAddress self) =>
+        new(bucket, self, ++_version, _connectionsByBucket.TryGetValue(bucket, out var users) ? [.. users.Keys] : []);
 }

@@ -9,7 +9,7 @@ namespace ActorCluster.Presence;
 internal sealed class PresenceHost : IPresenceHost
 {
     private readonly EntityHost _entities;
-    private readonly PresenceHoldings _holdings = new();
+    private readonly PresenceHoldings _connections = new();
     private readonly PresenceWatches _watches = new();
     private readonly ReadAnnouncer _reads;
     private volatile ActorSystem? _system;
@@ -20,30 +20,34 @@ internal sealed class PresenceHost : IPresenceHost
         _entities = entities;
         _reads = new ReadAnnouncer(
             () => OtherNodes(),
-            (address, news) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(news)
+            (address, update) => _system?.ActorSelection(PresenceRegion.HolderOn(address)).Tell(update)
         );
         entities.Ticked += Announce;
     }
 
-    /// <summary>A user with a connection here was sent a <see cref="Notice"/>.</summary>
+    /// <summary>
+    /// Raised when the room list of a user who is connected to this node has changed; see <see cref="Notice"/>.
+    /// </summary>
     public event Action<string>? Noticed;
 
     /// <inheritdoc cref="IRoomHost.MarkedRead" />
     public event Action<ReadMark>? MarkedRead;
 
-    /// <summary>Those that are told of this node's read marks.</summary>
+    /// <summary>Returns the nodes that are notified of the read positions that this node stores.</summary>
     public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
 
     public EntityRegion Region { get; } = new("WithPresence()");
 
-    /// <summary>The node is a member.</summary>
+    /// <summary>Starts presence once the node is a cluster member.</summary>
     public void Start(ActorSystem system)
     {
         _system = system;
         _self = Cluster.Get(system).SelfUniqueAddress;
     }
 
-    /// <summary>Tells all nodes, and so the users' connections, of marks that this node has stored.</summary>
+    /// <summary>
+    /// Notifies all nodes, and through them the users' connections, of read positions that this node has stored.
+    /// </summary>
     public void AnnounceRead(IReadOnlyList<ReadMark> marks)
     {
         _reads.Announce(marks);
@@ -51,7 +55,10 @@ internal sealed class PresenceHost : IPresenceHost
             MarkedRead?.Invoke(mark);
     }
 
-    /// <summary>Reaches the nodes on which a user has connections. It may get lost.</summary>
+    /// <summary>
+    /// Notifies the nodes to which a user is connected that the user's room list has changed. Delivery is not
+    /// guaranteed.
+    /// </summary>
     public void Notice(string user) => Tell(new PresenceNotice(PresenceRegion.BucketOf(user), user));
 
     public void Connected(string user) => Change(user, +1);
@@ -62,20 +69,24 @@ internal sealed class PresenceHost : IPresenceHost
     {
         if (users.Count == 1)
             return await AskAsync(PresenceRegion.BucketOf(users.First()), users).ConfigureAwait(false);
-        var asked = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf, AskAsync);
-        var answers = await Task.WhenAll(asked).ConfigureAwait(false);
-        return [.. answers.SelectMany(people => people).OrderBy(person => person.User, StringComparer.Ordinal)];
+        var lookups = users.Distinct(StringComparer.Ordinal).GroupBy(PresenceRegion.BucketOf, AskAsync);
+        var replies = await Task.WhenAll(lookups).ConfigureAwait(false);
+        return
+        [
+            .. replies.SelectMany(presences => presences).OrderBy(presence => presence.User, StringComparer.Ordinal),
+        ];
     }
 
     public async Task<bool> SetPresenceAsync(string user, Availability show, string text)
     {
-        await SendAsync(WordOf(user, show, text)).ConfigureAwait(false);
+        await SendAsync(CreateSetStatus(user, show, text)).ConfigureAwait(false);
         return true;
     }
 
-    /// <summary>Deletes a user's status, and the time when they were seen last.</summary>
-    /// <exception cref="HostException">There was no answer.</exception>
-    public Task EraseAsync(string user) => SendAsync(WordOf(user, Availability.Available, "") with { Erases = true });
+    /// <summary>Deletes a user's status and last-seen time.</summary>
+    /// <exception cref="HostException">No reply arrived in time.</exception>
+    public Task EraseAsync(string user) =>
+        SendAsync(CreateSetStatus(user, Availability.Available, "") with { Erases = true });
 
     public void Watch(IPresenceListener listener, IReadOnlyList<string> users)
     {
@@ -83,7 +94,7 @@ internal sealed class PresenceHost : IPresenceHost
         _entities.Wake();
     }
 
-    /// <summary>Takes a message of this node's inbox; false if it is none of presence.</summary>
+    /// <summary>Handles a message from this node's inbox. Returns false if it is not a presence message.</summary>
     public bool TryReceive(object message, IActorRef sender)
     {
         switch (message)
@@ -95,15 +106,15 @@ internal sealed class PresenceHost : IPresenceHost
                 foreach (var mark in read.Marks)
                     MarkedRead?.Invoke(mark);
                 return true;
-            case PresenceAnswer answer:
-                _entities.Calls.Answered(answer.Number, answer.People);
+            case PresenceAnswer reply:
+                _entities.Calls.Answered(reply.Number, reply.People);
                 return true;
-            case PresenceNews news:
-                _watches.News(news);
+            case PresenceNews update:
+                _watches.News(update);
                 return true;
             case PresenceRequest request:
                 if (_entities.Regions.Inbox is not null)
-                    sender.Tell(_holdings.Answer(request.Bucket, _self!));
+                    sender.Tell(_connections.Answer(request.Bucket, _self!));
                 return true;
             default:
                 return false;
@@ -112,15 +123,15 @@ internal sealed class PresenceHost : IPresenceHost
 
     private void Change(string user, int connections)
     {
-        _holdings.Change(user, connections);
+        _connections.Change(user, connections);
         _entities.Wake();
     }
 
-    private PresenceWord WordOf(string user, Availability show, string text) =>
+    private PresenceWord CreateSetStatus(string user, Availability show, string text) =>
         new(PresenceRegion.BucketOf(user), _entities.Calls.NextNumber(), user, show, text);
 
-    private Task<IReadOnlyList<PersonPresence>> SendAsync(PresenceWord word) =>
-        _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, word.Bucket, word.Number, word);
+    private Task<IReadOnlyList<PersonPresence>> SendAsync(PresenceWord command) =>
+        _entities.Calls.AskAsync<IReadOnlyList<PersonPresence>>(Region, command.Bucket, command.Number, command);
 
     private Task<IReadOnlyList<PersonPresence>> AskAsync(string bucket, IEnumerable<string> users)
     {
@@ -139,8 +150,8 @@ internal sealed class PresenceHost : IPresenceHost
         _reads.Tick(now);
         if (Region.Actor is null)
             return;
-        foreach (var held in _holdings.News(_self!, now))
-            Tell(held);
+        foreach (var announcement in _connections.News(_self!, now))
+            Tell(announcement);
         foreach (var watch in _watches.Due(now))
             Tell(watch);
     }

@@ -5,13 +5,15 @@ using Akka.Event;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Goes to a bucket of users.</summary>
+/// <summary>A message that the shard region routes to a <see cref="PresenceBucket"/>.</summary>
 internal interface IPresenceMessage : IWire, IDeadLetterSuppression
 {
     string Bucket { get; }
 }
 
-/// <summary>All users of one bucket whom a node holds connected.</summary>
+/// <summary>
+/// Announces all users of one bucket who are connected to a node. A higher version replaces a lower one.
+/// </summary>
 internal sealed record PresenceAnnouncement(
     string Bucket,
     UniqueAddress Node,
@@ -19,40 +21,50 @@ internal sealed record PresenceAnnouncement(
     IReadOnlyList<string> Users
 ) : IPresenceMessage;
 
-/// <summary>Asks for what is known of these users.</summary>
+/// <summary>Requests the presence of users. <c>Number</c> correlates the reply.</summary>
 internal sealed record PresenceQuestion(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
 
-/// <summary>A user says something of himself. Answered once it is on stable storage.</summary>
+/// <summary>Sets a user's status. The bucket replies once the status is on stable storage.</summary>
 internal sealed record PresenceWord(string Bucket, long Number, string User, Availability Show, string Text)
     : IPresenceMessage
 {
-    /// <summary>All that is kept of the user goes. A released node only sets the status.</summary>
+    /// <summary>
+    /// Whether to delete all that is stored about the user instead. A node of an older release only sets the status.
+    /// </summary>
     public bool Erases { get; init; }
 }
 
-/// <summary>The answer to either.</summary>
+/// <summary>The reply to a <see cref="PresenceQuestion"/> or a <see cref="PresenceWord"/>.</summary>
 internal sealed record PresenceAnswer(long Number, IReadOnlyList<PersonPresence> People)
     : IWire,
         IDeadLetterSuppression;
 
-/// <summary>The sender wants to be told of these users from now on, and of no others. To be repeated every 2 s: a bucket forgets who has not for 10 s.</summary>
-/// <param name="Bucket">Of the users.</param>
-/// <param name="Life">Of the bucket that the sender heard last; another one tells it everything.</param>
-/// <param name="Users">None: it wants to be told no more.</param>
+/// <summary>
+/// Subscribes the sender to the presence of exactly these users. It must be repeated every 2 s, because a bucket
+/// forgets a watcher after 10 s.
+/// </summary>
+/// <param name="Bucket">The users' bucket.</param>
+/// <param name="Life">
+/// The run id in the bucket's last update. If it differs from the bucket's own, as 0 always does, the bucket sends all
+/// users again.
+/// </param>
+/// <param name="Users">The users to watch; empty to unsubscribe.</param>
 internal sealed record PresenceWatch(string Bucket, long Life, IReadOnlyList<string> Users) : IPresenceMessage;
 
-/// <summary>What has changed of those who are watched.</summary>
+/// <summary>The current presence of some watched users. The bucket's run id changes when the bucket restarts.</summary>
 internal sealed record PresenceNews(string Bucket, long Life, IReadOnlyList<PersonPresence> People)
     : IWire,
         IDeadLetterSuppression;
 
-/// <summary>The list of this user's rooms has changed; goes on to the nodes that hold him connected.</summary>
+/// <summary>
+/// Reports that a user's room list has changed. The bucket forwards it to the nodes to which the user is connected.
+/// </summary>
 internal sealed record PresenceNotice(string Bucket, string User) : IPresenceMessage;
 
-/// <summary>A bucket that begins anew asks a node whom it holds.</summary>
+/// <summary>Asks a node for its <see cref="PresenceAnnouncement"/>. A bucket sends it when it starts.</summary>
 internal sealed record PresenceRequest(string Bucket) : IWire, IDeadLetterSuppression;
 
-/// <summary>Ends a bucket.</summary>
+/// <summary>Stops a bucket's actor.</summary>
 internal sealed class StopBucket : INoSerializationVerificationNeeded, IDeadLetterSuppression
 {
     public static readonly StopBucket Instance = new();

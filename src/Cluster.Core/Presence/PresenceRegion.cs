@@ -7,23 +7,35 @@ using Akka.Util;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Who is online in a cluster: buckets of users, as sharded actors.</summary>
-/// <remarks>Buckets, not an actor a user, so that a question about many users is few messages.</remarks>
+/// <summary>
+/// The shard region of <see cref="PresenceBucket"/> actors, which together know which users are online.
+/// </summary>
+/// <remarks>
+/// An actor serves a bucket of users rather than one user, so that a query about many users takes few messages.
+/// </remarks>
 internal static class PresenceRegion
 {
-    /// <summary>Name of the entity type.</summary>
+    /// <summary>The name of the sharded entity type.</summary>
     public const string TypeName = "presence";
 
-    /// <summary>Nodes must agree on it, for as long as a cluster lives.</summary>
+    /// <summary>The number of buckets. All nodes must agree on it, so it cannot change while a cluster runs.</summary>
     public const int Buckets = 256;
 
-    /// <summary>Name of the actor that says whom a node holds.</summary>
+    /// <summary>
+    /// The name of each node's inbox actor, which receives presence messages and announces the node's connected users.
+    /// </summary>
     public const string Holder = "actorcluster-chat";
 
     private const int Shards = 64;
-    private static readonly TimeSpan PassivateAfter = TimeSpan.FromMinutes(2); // Nodes that hold somebody say so more often.
 
-    /// <summary>Starts this node's region, or its proxy where the node has not the role. Call it once the node is a member.</summary>
+    /// <summary>
+    /// A bucket with connected users never passivates, because their nodes announce them more often than this.
+    /// </summary>
+    private static readonly TimeSpan PassivateAfter = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// Starts this node's region, or its proxy if the node lacks the role. Call it once the node is a cluster member.
+    /// </summary>
     public static Task<IActorRef> StartAsync(
         ActorSystem system,
         RegionPlan plan,
@@ -42,11 +54,11 @@ internal static class PresenceRegion
             placement
         );
 
-    /// <summary>The bucket of a user.</summary>
+    /// <summary>Returns the name of a user's bucket.</summary>
     public static string BucketOf(string user) =>
         ((uint)MurmurHash.StringHash(user) % Buckets).ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Whom to ask on a node.</summary>
+    /// <summary>Returns the path of a node's inbox actor.</summary>
     public static string HolderOn(Address node) => HolderOn(node.ToString());
 
     /// <inheritdoc cref="HolderOn(Address)" />

@@ -1,11 +1,11 @@
 namespace ActorCluster.Presence;
 
-/// <summary>What is kept of somebody.</summary>
-/// <param name="Show">What he says of himself, on all of his devices.</param>
-/// <param name="Text">A line of text of his own.</param>
-/// <param name="SeenUnixMs">When his last connection ended; 0 where that is not known.</param>
+/// <summary>The stored part of a user's presence.</summary>
+/// <param name="Show">The availability that the user has set for all of their devices.</param>
+/// <param name="Text">The user's status text.</param>
+/// <param name="SeenUnixMs">When the user's last connection closed, in Unix milliseconds; 0 if unknown.</param>
 internal sealed record PresenceSaid(Availability Show, string Text, long SeenUnixMs)
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The status of a user about whom nothing is stored.</summary>
     public static readonly PresenceSaid Nothing = new(Availability.Available, "", 0);
 }

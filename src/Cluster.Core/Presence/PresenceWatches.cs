@@ -1,26 +1,36 @@
 namespace ActorCluster.Presence;
 
-/// <summary>Who on this node watches whom, and how they were last. Knows no clock; thread-safe.</summary>
+/// <summary>
+/// Tracks which listeners on this node watch which users, and each user's last known presence. It uses no clock, and is
+/// thread-safe.
+/// </summary>
 internal sealed class PresenceWatches
 {
     private static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(2);
 
-    /// <summary>After so many renewals a bucket tells everything again: news may get lost.</summary>
-    private const int AllEvery = 10;
+    /// <summary>
+    /// The number of renewals after which a bucket is asked for a full update, because single updates may get lost.
+    /// </summary>
+    private const int RenewalsPerFullUpdate = 10;
 
-    /// <summary>A bucket that begins anew does not know who is on his way from a node that is gone: so many renewals later it does.</summary>
-    private const int SureAfter = 2;
+    /// <summary>
+    /// The number of renewals after which a restarted bucket is trusted to report a user as offline. Until then, it may
+    /// not know that the user is reconnecting from a node that is gone.
+    /// </summary>
+    private const int RenewalsAfterRestart = 2;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<IPresenceListener, IReadOnlyList<string>> _listeners = [];
-    private readonly Dictionary<string, Watched> _people = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Bucket> _buckets = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, WatchedUser> _watchedUsers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, BucketWatch> _buckets = new(StringComparer.Ordinal);
 
-    /// <summary>Sets whom a listener watches, in place of those before; nobody ends it.</summary>
+    /// <summary>Replaces the users whom a listener watches. An empty list unsubscribes the listener.</summary>
     public void Set(IPresenceListener listener, IReadOnlyList<string> users)
     {
         List<PersonPresence> known = [];
-        lock (_lock) // Also while it is told, or newer news would come first.
+
+        // The listener is called under the lock, or a newer update could overtake this one.
+        lock (_lock)
         {
             if (_listeners.Remove(listener, out var before))
                 foreach (var user in before)
@@ -30,24 +40,27 @@ internal sealed class PresenceWatches
             foreach (var user in users)
             {
                 var bucket = PresenceRegion.BucketOf(user);
-                if (!_people.TryGetValue(user, out var watched))
-                    _people[user] = watched = new Watched();
-                if (!_buckets.TryGetValue(bucket, out var all))
-                    _buckets[bucket] = all = new Bucket();
-                if (all.Users.Add(user))
-                    all.RenewedAt = null;
-                watched.By.Add(listener);
+                if (!_watchedUsers.TryGetValue(user, out var watched))
+                    _watchedUsers[user] = watched = new WatchedUser();
+                if (!_buckets.TryGetValue(bucket, out var bucketWatch))
+                    _buckets[bucket] = bucketWatch = new BucketWatch();
+                if (bucketWatch.Users.Add(user))
+                    bucketWatch.RenewedAt = null;
+                watched.Listeners.Add(listener);
                 if (watched.Last is { } last)
                     known.Add(last);
                 else
-                    all.AllIn = 0;
+                    bucketWatch.RenewalsUntilFullUpdate = 0;
             }
             if (known.Count > 0)
                 listener.PresenceChanged(known);
         }
     }
 
-    /// <summary>What buckets are to be told now: those whose people changed at once, others every 2 s.</summary>
+    /// <summary>
+    /// Returns the watch messages to send now: at once for a bucket whose watched users have changed, and otherwise
+    /// every 2 s.
+    /// </summary>
     public IReadOnlyList<PresenceWatch> Due(TimeSpan now)
     {
         lock (_lock)
@@ -58,8 +71,11 @@ internal sealed class PresenceWatches
                 if (bucket.RenewedAt is { } at && now - at < RenewEvery)
                     continue;
                 bucket.RenewedAt = now;
-                due.Add(new PresenceWatch(name, bucket.AllIn > 0 ? bucket.Life : 0, [.. bucket.Users]));
-                bucket.AllIn = bucket.AllIn > 0 ? bucket.AllIn - 1 : AllEvery;
+                due.Add(
+                    new PresenceWatch(name, bucket.RenewalsUntilFullUpdate > 0 ? bucket.RunId : 0, [.. bucket.Users])
+                );
+                bucket.RenewalsUntilFullUpdate =
+                    bucket.RenewalsUntilFullUpdate > 0 ? bucket.RenewalsUntilFullUpdate - 1 : RenewalsPerFullUpdate;
             }
             foreach (var watch in due)
                 if (watch.Users.Count == 0)
@@ -68,68 +84,70 @@ internal sealed class PresenceWatches
         }
     }
 
-    /// <summary>Takes what a bucket says, and tells those whom it concerns.</summary>
-    public void News(PresenceNews news)
+    /// <summary>
+    /// Applies a bucket's update, and notifies the listeners of the users whose presence has changed.
+    /// </summary>
+    public void News(PresenceNews update)
     {
-        Dictionary<IPresenceListener, List<PersonPresence>> told = [];
+        Dictionary<IPresenceListener, List<PersonPresence>> changes = [];
         lock (_lock)
         {
-            if (!_buckets.TryGetValue(news.Bucket, out var bucket))
+            if (!_buckets.TryGetValue(update.Bucket, out var bucket))
                 return;
-            var isNewBucket = bucket.Life != news.Life && bucket.Life != 0;
-            bucket.Life = news.Life;
-            foreach (var person in news.People)
+            var hasRestarted = bucket.RunId != update.Life && bucket.RunId != 0;
+            bucket.RunId = update.Life;
+            foreach (var presence in update.People)
             {
-                if (!_people.TryGetValue(person.User, out var watched) || watched.Last == person)
+                if (!_watchedUsers.TryGetValue(presence.User, out var watched) || watched.Last == presence)
                     continue;
-                if (isNewBucket && !person.IsOnline && watched.Last is { IsOnline: true })
+                if (hasRestarted && !presence.IsOnline && watched.Last is { IsOnline: true })
                 {
-                    bucket.AllIn = Math.Min(bucket.AllIn, SureAfter);
+                    bucket.RenewalsUntilFullUpdate = Math.Min(bucket.RenewalsUntilFullUpdate, RenewalsAfterRestart);
                     continue;
                 }
-                watched.Last = person;
-                foreach (var listener in watched.By)
+                watched.Last = presence;
+                foreach (var listener in watched.Listeners)
                 {
-                    if (!told.TryGetValue(listener, out var people))
-                        told[listener] = people = [];
-                    people.Add(person);
+                    if (!changes.TryGetValue(listener, out var presences))
+                        changes[listener] = presences = [];
+                    presences.Add(presence);
                 }
             }
-            foreach (var (listener, people) in told)
-                listener.PresenceChanged(people);
+            foreach (var (listener, presences) in changes)
+                listener.PresenceChanged(presences);
         }
     }
 
     private void Remove(IPresenceListener listener, string user)
     {
-        if (!_people.TryGetValue(user, out var watched))
+        if (!_watchedUsers.TryGetValue(user, out var watched))
             return;
-        watched.By.Remove(listener);
-        if (watched.By.Count > 0)
+        watched.Listeners.Remove(listener);
+        if (watched.Listeners.Count > 0)
             return;
-        _people.Remove(user);
+        _watchedUsers.Remove(user);
         if (_buckets.TryGetValue(PresenceRegion.BucketOf(user), out var bucket) && bucket.Users.Remove(user))
             bucket.RenewedAt = null;
     }
 
-    private sealed class Watched
+    private sealed class WatchedUser
     {
-        public HashSet<IPresenceListener> By { get; } = [];
+        public HashSet<IPresenceListener> Listeners { get; } = [];
 
         public PersonPresence? Last { get; set; }
     }
 
-    private sealed class Bucket
+    private sealed class BucketWatch
     {
         public HashSet<string> Users { get; } = new(StringComparer.Ordinal);
 
-        /// <summary>Of the bucket that was heard last; 0 for none.</summary>
-        public long Life { get; set; }
+        /// <summary>The run id in the bucket's last update; 0 before the first.</summary>
+        public long RunId { get; set; }
 
-        /// <summary>So many renewals on it is asked to tell everything.</summary>
-        public int AllIn { get; set; }
+        /// <summary>The number of renewals until the bucket is asked for a full update.</summary>
+        public int RenewalsUntilFullUpdate { get; set; }
 
-        /// <summary>Null: it is to be told at once.</summary>
+        /// <summary>When the watch was last renewed; null if it must be renewed at once.</summary>
         public TimeSpan? RenewedAt { get; set; }
     }
 }

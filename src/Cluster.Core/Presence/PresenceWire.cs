@@ -5,122 +5,131 @@ using Akka.Cluster;
 
 namespace ActorCluster.Presence;
 
-/// <summary>Bytes of what is said of presence, by <c>presence.proto</c>.</summary>
+/// <summary>Serializes the presence messages as those of <c>presence.proto</c>.</summary>
+/// <remarks>
+/// The wire's names are fixed: <c>Word</c> sets a status, <c>News</c> is an update, and <c>Life</c> is a bucket's run
+/// id.
+/// </remarks>
 internal static class PresenceWire
 {
-    /// <summary>For <see cref="WireSerializer"/>.</summary>
+    /// <summary>The message types to register with <see cref="WireSerializer"/>.</summary>
     public static IReadOnlyList<WireType> Types { get; } =
     [
         WireType.Of<PresenceAnnouncement, Wire.Announcement>(
             "presence.announcement.v1",
             Wire.Announcement.Parser,
-            a => new Wire.Announcement
+            message => new Wire.Announcement
             {
-                Bucket = a.Bucket,
-                Node = a.Node.Address.ToString(),
-                NodeUid = a.Node.Uid,
-                Version = a.Version,
-                Users = { a.Users },
+                Bucket = message.Bucket,
+                Node = message.Node.Address.ToString(),
+                NodeUid = message.Node.Uid,
+                Version = message.Version,
+                Users = { message.Users },
             },
-            a => new PresenceAnnouncement(
-                a.Bucket,
-                new UniqueAddress(Address.Parse(a.Node), a.NodeUid),
-                a.Version,
-                a.Users
+            wire => new PresenceAnnouncement(
+                wire.Bucket,
+                new UniqueAddress(Address.Parse(wire.Node), wire.NodeUid),
+                wire.Version,
+                wire.Users
             )
         ),
         WireType.Of<PresenceQuestion, Wire.Question>(
             "presence.question.v1",
             Wire.Question.Parser,
-            q => new Wire.Question
+            message => new Wire.Question
             {
-                Bucket = q.Bucket,
-                Number = q.Number,
-                Users = { q.Users },
+                Bucket = message.Bucket,
+                Number = message.Number,
+                Users = { message.Users },
             },
-            q => new PresenceQuestion(q.Bucket, q.Number, q.Users)
+            wire => new PresenceQuestion(wire.Bucket, wire.Number, wire.Users)
         ),
         WireType.Of<PresenceWord, Wire.Word>(
             "presence.word.v1",
             Wire.Word.Parser,
-            w => new Wire.Word
+            message => new Wire.Word
             {
-                Bucket = w.Bucket,
-                Number = w.Number,
-                User = w.User,
-                Show = (int)w.Show,
-                Text = w.Text,
-                Erases = w.Erases,
+                Bucket = message.Bucket,
+                Number = message.Number,
+                User = message.User,
+                Show = (int)message.Show,
+                Text = message.Text,
+                Erases = message.Erases,
             },
-            w => new PresenceWord(w.Bucket, w.Number, w.User, (Availability)w.Show, w.Text) { Erases = w.Erases }
+            wire => new PresenceWord(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
+            {
+                Erases = wire.Erases,
+            }
         ),
         WireType.Of<PresenceAnswer, Wire.Answer>(
             "presence.answer.v1",
             Wire.Answer.Parser,
-            a => new Wire.Answer { Number = a.Number, People = { a.People.Select(ToWire) } },
-            a => new PresenceAnswer(a.Number, [.. a.People.Select(From)])
+            message => new Wire.Answer { Number = message.Number, People = { message.People.Select(ToWire) } },
+            wire => new PresenceAnswer(wire.Number, [.. wire.People.Select(From)])
         ),
         WireType.Of<PresenceWatch, Wire.Watch>(
             "presence.watch.v1",
             Wire.Watch.Parser,
-            w => new Wire.Watch
+            message => new Wire.Watch
             {
-                Bucket = w.Bucket,
-                Life = w.Life,
-                Users = { w.Users },
+                Bucket = message.Bucket,
+                Life = message.Life,
+                Users = { message.Users },
             },
-            w => new PresenceWatch(w.Bucket, w.Life, w.Users)
+            wire => new PresenceWatch(wire.Bucket, wire.Life, wire.Users)
         ),
         WireType.Of<PresenceNews, Wire.News>(
             "presence.news.v1",
             Wire.News.Parser,
-            n => new Wire.News
+            message => new Wire.News
             {
-                Bucket = n.Bucket,
-                Life = n.Life,
-                People = { n.People.Select(ToWire) },
+                Bucket = message.Bucket,
+                Life = message.Life,
+                People = { message.People.Select(ToWire) },
             },
-            n => new PresenceNews(n.Bucket, n.Life, [.. n.People.Select(From)])
+            wire => new PresenceNews(wire.Bucket, wire.Life, [.. wire.People.Select(From)])
         ),
         WireType.Of<PresenceNotice, Wire.Notice>(
             "presence.notice.v1",
             Wire.Notice.Parser,
-            n => new Wire.Notice { Bucket = n.Bucket, User = n.User },
-            n => new PresenceNotice(n.Bucket, n.User)
+            message => new Wire.Notice { Bucket = message.Bucket, User = message.User },
+            wire => new PresenceNotice(wire.Bucket, wire.User)
         ),
         WireType.Of<PresenceRequest, Wire.Request>(
             "presence.request.v1",
             Wire.Request.Parser,
-            r => new Wire.Request { Bucket = r.Bucket },
-            r => new PresenceRequest(r.Bucket)
+            message => new Wire.Request { Bucket = message.Bucket },
+            wire => new PresenceRequest(wire.Bucket)
         ),
         WireType.Of<ReadNews, Wire.Reads>(
             "presence.reads.v1",
             Wire.Reads.Parser,
-            n => new Wire.Reads
+            message => new Wire.Reads
             {
                 Marks =
                 {
-                    n.Marks.Select(m => new Wire.Reads.Types.Mark
+                    message.Marks.Select(position => new Wire.Reads.Types.Mark
                     {
-                        User = m.User,
-                        Room = m.Room,
-                        Seq = m.Seq,
+                        User = position.User,
+                        Room = position.Room,
+                        Seq = position.Seq,
                     }),
                 },
             },
-            n => new ReadNews([.. n.Marks.Select(m => new ReadMark(m.User, m.Room, m.Seq))])
+            wire => new ReadNews([
+                .. wire.Marks.Select(position => new ReadMark(position.User, position.Room, position.Seq)),
+            ])
         ),
     ];
 
-    private static Wire.Person ToWire(PersonPresence person) =>
+    private static Wire.Person ToWire(PersonPresence presence) =>
         new()
         {
-            User = person.User,
-            Online = person.IsOnline,
-            Show = (int)person.Show,
-            Text = person.Text,
-            SeenUnixMs = person.LastSeen?.ToUnixTimeMilliseconds() ?? 0,
+            User = presence.User,
+            Online = presence.IsOnline,
+            Show = (int)presence.Show,
+            Text = presence.Text,
+            SeenUnixMs = presence.LastSeen?.ToUnixTimeMilliseconds() ?? 0,
         };
 
     private static PersonPresence From(Wire.Person wire) =>

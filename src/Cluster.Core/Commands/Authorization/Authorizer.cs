@@ -7,11 +7,12 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Asks the application's policy. Each call throws a retryable <see cref="HostException"/> if that fails. Thread-safe.</summary>
-/// <param name="calls">Gives each call a scope and a time limit.</param>
-/// <param name="policyOf">Finds the policy in a scope.</param>
-/// <param name="cursors">For lists that skip rooms of which the caller must not know.</param>
-/// <param name="log">Gets the policy's failures.</param>
+/// <summary>Checks clients' requests against the application's authorization policy. Thread-safe.</summary>
+/// <remarks>If the policy throws or times out, each method throws a retryable <see cref="HostException"/>.</remarks>
+/// <param name="calls">Runs each call of the policy in its own service scope and with a time limit.</param>
+/// <param name="policyOf">Resolves the policy from a service scope.</param>
+/// <param name="cursors">Seals the cursors of lists that skip rooms which the caller must not learn of.</param>
+/// <param name="log">Receives the policy's failures.</param>
 internal sealed class Authorizer(
     ApplicationCalls calls,
     Func<IServiceProvider, IApplicationPolicy> policyOf,
@@ -20,7 +21,7 @@ internal sealed class Authorizer(
 )
 {
     private const int RoomsPerCall = 16;
-    private const int CallsAtOnce = 8;
+    private const int ConcurrentCallsMax = 8;
 
     private static readonly RoomEffects[] s_effects =
     [
@@ -31,42 +32,55 @@ internal sealed class Authorizer(
 
     public ICursorSeal Cursors => cursors;
 
-    /// <summary>Who is an administrator, unless the policy says otherwise.</summary>
+    /// <summary>
+    /// Returns whether the user has the role <c>admin</c>, which is the default rule for administrators.
+    /// </summary>
     public static bool HasAdminRole(ClaimsPrincipal user) => user.IsInRole("admin");
 
-    /// <summary>Returns whether the caller is an administrator of the room, or the rejection of the first effect that is forbidden.</summary>
-    /// <param name="caller">A client.</param>
-    /// <param name="effects">None if there is no room.</param>
-    /// <param name="room">Its key.</param>
-    /// <param name="asksForAdmin">If false, the caller counts as no administrator.</param>
+    /// <summary>Authorizes one request.</summary>
+    /// <param name="caller">A signed-in client.</param>
+    /// <param name="effects">The effects to check; <see cref="RoomEffects.None"/> if there is no room.</param>
+    /// <param name="room">The room's key; null if the request concerns no room.</param>
+    /// <param name="asksForAdmin">Whether to check for administrator rights. If false, the caller has none.</param>
+    /// <returns>
+    /// The rejection for the first forbidden effect, or else whether the caller is an administrator of the room.
+    /// </returns>
     public Task<Result<bool>> DecideAsync(Caller caller, RoomEffects effects, string? room, bool asksForAdmin)
     {
         asksForAdmin &= caller.Guest is null;
         if (effects == RoomEffects.None && !asksForAdmin)
             return Task.FromResult(Result.Of(false));
-        return AskAsync<Result<bool>>(
+        return CallPolicyAsync<Result<bool>>(
             async (policy, cancel) =>
-                await WhyNotAsync(policy, caller, effects, room!, cancel).ConfigureAwait(false) is { } reason
-                    ? new Rejection(nameof(RoomRefusal.NotAllowed), reason)
-                    : Result.Of(
-                        asksForAdmin && await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false)
-                    )
+            {
+                var reason = await FindRejectionReasonAsync(policy, caller, effects, room!, cancel)
+                    .ConfigureAwait(false);
+                if (reason is not null)
+                    return new Rejection(nameof(RoomRefusal.NotAllowed), reason);
+                var isAdmin =
+                    asksForAdmin && await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false);
+                return Result.Of(isAdmin);
+            }
         );
     }
 
-    /// <summary>The rooms in which the caller may have these effects, and with <paramref name="asAdmin"/> is an administrator.</summary>
+    /// <summary>
+    /// Returns the rooms in which the policy allows the caller these effects. With <paramref name="asAdmin"/>, the
+    /// caller must also be an administrator of each room.
+    /// </summary>
     public Task<IReadOnlySet<string>> AllowedAsync(
         Caller caller,
         RoomEffects effects,
         IEnumerable<string> rooms,
         bool asAdmin = false
     ) =>
-        WhereAsync(rooms, async (policy, room, cancel) =>
+        FilterRoomsAsync(rooms, async (policy, room, cancel) =>
             (!asAdmin || await policy.IsAdminAsync(caller.Principal!, room, cancel).ConfigureAwait(false))
-            && await WhyNotAsync(policy, caller, effects, room, cancel).ConfigureAwait(false) is null
+            && await FindRejectionReasonAsync(policy, caller, effects, room, cancel).ConfigureAwait(false) is null
         );
 
-    private static async ValueTask<string?> WhyNotAsync(
+    /// <summary>Returns the policy's reason for the first effect that it forbids, or null if it allows all.</summary>
+    private static async ValueTask<string?> FindRejectionReasonAsync(
         IApplicationPolicy policy,
         Caller caller,
         RoomEffects effects,
@@ -85,31 +99,32 @@ internal sealed class Authorizer(
         return null;
     }
 
-    private async Task<IReadOnlySet<string>> WhereAsync(IEnumerable<string> rooms, RoomTest passes)
+    private async Task<IReadOnlySet<string>> FilterRoomsAsync(IEnumerable<string> rooms, RoomTest passes)
     {
         var passed = new ConcurrentBag<string>();
-        var limits = new ParallelOptions { MaxDegreeOfParallelism = CallsAtOnce };
+        var limits = new ParallelOptions { MaxDegreeOfParallelism = ConcurrentCallsMax };
         await Parallel
-            .ForEachAsync(rooms.Distinct().Chunk(RoomsPerCall), limits, (some, _) => new(
-                    AskAsync(
-                        async (policy, cancel) =>
-                        {
-                            foreach (var room in some)
-                            {
-                                cancel.ThrowIfCancellationRequested();
-                                if (await passes(policy, room, cancel).ConfigureAwait(false))
-                                    passed.Add(room);
-                            }
-
-                            return true;
-                        }
-                    )
-                ))
+            .ForEachAsync(rooms.Distinct().Chunk(RoomsPerCall), limits, (chunk, _) => new(TestChunkAsync(chunk)))
             .ConfigureAwait(false);
         return passed.ToHashSet();
+
+        Task<bool> TestChunkAsync(string[] chunk) =>
+            CallPolicyAsync(
+                async (policy, cancel) =>
+                {
+                    foreach (var room in chunk)
+                    {
+                        cancel.ThrowIfCancellationRequested();
+                        if (await passes(policy, room, cancel).ConfigureAwait(false))
+                            passed.Add(room);
+                    }
+
+                    return true;
+                }
+            );
     }
 
-    private async Task<T> AskAsync<T>(Func<IApplicationPolicy, CancellationToken, Task<T>> ask)
+    private async Task<T> CallPolicyAsync<T>(Func<IApplicationPolicy, CancellationToken, Task<T>> ask)
     {
         try
         {

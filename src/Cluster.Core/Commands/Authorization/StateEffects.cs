@@ -5,49 +5,61 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Finds the effects of commands that do more, or less, depending on what the room holds. Thread-safe.</summary>
-/// <remarks>A room that exists goes on existing, and a message keeps its author, so no later change adds an effect.</remarks>
+/// <summary>
+/// Determines the effects to authorize for commands whose effects depend on the room's state, such as a join that
+/// creates its room. Thread-safe.
+/// </summary>
+/// <remarks>
+/// The state may change between this check and the command. That is safe: a room never ceases to exist and a message
+/// keeps its author, so no later change adds an effect.
+/// </remarks>
 internal sealed class StateEffects(IChatHost host)
 {
     private const int ConversationsMax = 10_000;
 
-    /// <summary>Conversations that exist. It saves their messages a second call to the room.</summary>
-    private readonly ConcurrentDictionary<string, bool> _conversations = new(StringComparer.Ordinal);
+    /// <summary>
+    /// Caches the direct conversations that exist, which saves each message a second call to the room.
+    /// </summary>
+    private readonly ConcurrentDictionary<string, bool> _existingConversations = new(StringComparer.Ordinal);
 
-    /// <exception cref="HostException">The room or the database did not answer.</exception>
+    /// <summary>Returns the effects that the policy must allow for a request.</summary>
+    /// <exception cref="HostException">The room or the database did not reply.</exception>
     public async ValueTask<RoomEffects> OfAsync(Caller caller, Request request)
     {
         if (request is not RoomRequest { Room: { } room, Command: var command })
             return request.Effects;
         return (command, RoomKey.KindOf(room)) switch
         {
+            // A room without events does not exist yet, so the join creates it.
             (JoinCommand, RoomKind.Public or RoomKind.Conference)
                 when caller.Guest is null
                     && (await host.MembershipAsync(room, caller.User).ConfigureAwait(false)).Head == 0 =>
                 command.Effects | RoomEffects.Create,
             (CreateCommand, RoomKind.Direct) => command.Effects | RoomEffects.Join,
-            (SayCommand, RoomKind.Direct) when !await HasBegunAsync(room, caller.User).ConfigureAwait(false) =>
-                command.Effects | RoomEffects.Join,
-            (DeleteCommand delete, _) when await IsOwnAsync(room, delete).ConfigureAwait(false) => RoomEffects.None,
+            (SayCommand, RoomKind.Direct)
+                when !await ConversationExistsAsync(room, caller.User).ConfigureAwait(false) => command.Effects
+                | RoomEffects.Join,
+            (DeleteCommand delete, _) when await IsOwnMessageAsync(room, delete).ConfigureAwait(false) =>
+                RoomEffects.None,
             _ => command.Effects,
         };
     }
 
-    private async ValueTask<bool> HasBegunAsync(string conversation, string user)
+    private async ValueTask<bool> ConversationExistsAsync(string conversation, string user)
     {
-        if (_conversations.ContainsKey(conversation))
+        if (_existingConversations.ContainsKey(conversation))
             return true;
         if ((await host.MembershipAsync(conversation, user).ConfigureAwait(false)).Members == 0)
             return false;
-        if (_conversations.Count >= ConversationsMax)
-            _conversations.Clear();
-        return _conversations[conversation] = true;
+        if (_existingConversations.Count >= ConversationsMax)
+            _existingConversations.Clear();
+        return _existingConversations[conversation] = true;
     }
 
-    private async Task<bool> IsOwnAsync(string room, DeleteCommand delete)
+    private async Task<bool> IsOwnMessageAsync(string room, DeleteCommand delete)
     {
         var items = await host.Store.ReadAsync(room, Math.Max(0, delete.Of - 1), limit: 1).ConfigureAwait(false)
             ?? throw new HostException(HostFailure.StoreUnavailable, "The database is unavailable.");
-        return items is [{ Event: SaidEvent said } item] && item.Seq == delete.Of && said.User == delete.User;
+        return items is [{ Event: SaidEvent message } item] && item.Seq == delete.Of && message.User == delete.User;
     }
 }

@@ -5,56 +5,65 @@ using ActorCluster.Rooms;
 namespace ActorCluster.ChatRooms;
 
 /// <summary>
-/// Sees every message and edit before it is stored. Register it as a singleton or scoped service on every node. Several filters
-/// run in the order of their registration, and each sees what the one before it returned.
+/// Inspects every message and edit before it is stored, and can rewrite or reject it. Register it as a singleton or
+/// scoped service on every node. Several filters run in the order of their registration, and each receives the result
+/// of the previous one.
 /// </summary>
 /// <remarks>
-/// It runs on the sender's node, before the room checks the membership, and again if the command is retried. If it throws, or if
-/// the filters together take longer than <c>Cluster:Limits:FilterTimeout</c>, the message is rejected.
+/// A filter runs on the sender's node, before the room checks the membership, and again if the command is retried. The
+/// message is rejected if a filter throws, or if all filters together take longer than
+/// <c>Cluster:Limits:FilterTimeout</c> (2 seconds by default).
 /// </remarks>
 public interface IMessageFilter
 {
-    /// <summary>Decides about one message.</summary>
+    /// <summary>Decides whether to pass, rewrite or reject one message.</summary>
     /// <param name="message">The message or edit.</param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
     ValueTask<FilterResult> FilterAsync(OutgoingMessage message, CancellationToken cancel);
 }
 
 /// <summary>A message or an edit that is not stored yet.</summary>
-/// <param name="Room">The room, as <see cref="IChatRooms"/> takes it, or a conference; <see cref="RoomName"/> tells which.</param>
+/// <param name="Room">
+/// The chat room, in the form that <see cref="IChatRooms"/> takes, or a conference. Use <see cref="RoomName"/> to tell
+/// them apart.
+/// </param>
 /// <param name="User">The sender's id; empty for a system message.</param>
 /// <param name="Text">The text.</param>
 public sealed record OutgoingMessage(string Room, string User, string Text)
 {
-    /// <summary>The signed-in caller; null if your own code sends it, through <see cref="IChatRooms"/> or <c>IConferences</c>.</summary>
+    /// <summary>
+    /// The signed-in caller; null if your own code sends it, through <see cref="IChatRooms"/> or <c>IConferences</c>.
+    /// </summary>
     public ClaimsPrincipal? Principal { get; init; }
 
     /// <summary>The sequence number of the message that is edited; 0 for a new message.</summary>
     public long EditOf { get; init; }
 
     /// <summary>
-    /// The message is streamed, and the text is all that it has so far. The filter is called again for each piece, with
-    /// <see cref="EditOf"/>.
+    /// Whether the message is streamed, in which case <see cref="Text"/> is the whole text so far. The filter is called
+    /// again as the text grows, with <see cref="EditOf"/> set.
     /// </summary>
     public bool IsPartial { get; init; }
 
-    /// <summary>The message's type, which an edit cannot change.</summary>
+    /// <summary>The application's type of the message, which an edit cannot change; empty for none.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>The data; null if there is none, or if an edit keeps it.</summary>
+    /// <summary>
+    /// The application's JSON value on the message; null if there is none, or if an edit leaves it unchanged.
+    /// </summary>
     public JsonElement? Data { get; init; }
 
     /// <summary>The number of attached files.</summary>
     public int Files { get; init; }
 
     /// <summary>
-    /// The attached files, with their names, types and sizes. It lacks a file that the sender cannot attach, for which the room then
-    /// rejects the message, or that an earlier attempt has attached.
+    /// The attached files, with their names, types and sizes. The list omits a file that an earlier attempt has already
+    /// attached. It also omits a file that the sender cannot attach, in which case the room rejects the message.
     /// </summary>
     public IReadOnlyList<MessageFile> Attachments { get; init; } = ValueList<MessageFile>.Empty;
 }
 
-/// <summary>What a filter has decided.</summary>
+/// <summary>The decision of an <see cref="IMessageFilter"/>: pass, rewrite or reject.</summary>
 public sealed class FilterResult
 {
     private FilterResult() { }
@@ -65,13 +74,16 @@ public sealed class FilterResult
     /// <summary>The new text; null unless the message is rewritten.</summary>
     public string? Text { get; private init; }
 
-    /// <summary>The new data; null if it stays.</summary>
+    /// <summary>The new data; null if the data is unchanged.</summary>
     public JsonElement? Data { get; private init; }
 
-    /// <summary>Why the message is rejected; null if it is not.</summary>
+    /// <summary>The reason for the rejection; null if the message is not rejected.</summary>
     public string? Reason { get; private init; }
 
-    /// <summary>Stores another text, and other data if that is given. The sender sees the result like everybody else.</summary>
+    /// <summary>
+    /// Replaces the text, and the data unless <paramref name="data"/> is null. The sender sees the rewritten message,
+    /// as all other users do.
+    /// </summary>
     public static FilterResult Rewrite(string text, JsonElement? data = null)
     {
         ArgumentNullException.ThrowIfNull(text);

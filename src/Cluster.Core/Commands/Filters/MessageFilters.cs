@@ -7,9 +7,13 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Runs the application's filters in front of the rooms. Thread-safe.</summary>
+/// <summary>
+/// Runs the application's <see cref="IMessageFilter"/> services on messages and edits before they reach a room.
+/// Thread-safe.
+/// </summary>
 internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout, ILogger<IMessageFilter> log)
 {
+    /// <summary>The rejection code for a message whose filter threw or timed out.</summary>
     public const string Failed = "FilterFailed";
 
     private static readonly Rejection s_failed = new(
@@ -20,16 +24,19 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
     private readonly ApplicationCalls _calls = new(services, timeout);
     private readonly CallOrder<(string User, string Room)> _order = new();
 
-    /// <summary>Whether the application has registered any.</summary>
+    /// <summary>Whether the application has registered any filter.</summary>
     public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IMessageFilter>(services);
 
-    /// <summary>Filters of several commands run at once, but a user's commands reach a room in the order of these calls.</summary>
+    /// <summary>
+    /// Filters a command and sends it to its room. Several commands are filtered concurrently, but a user's commands
+    /// reach a room in the order of these calls.
+    /// </summary>
     public async Task<Result<RoomReply>> HandleAsync(RoomRequest request, RequestContext context)
     {
         Task<Result<RoomReply>> reply;
         using (var turn = _order.Enter((context.Caller.User, request.Room!)))
         {
-            // An edit reads its message, which may be one that is still on its way.
+            // Filtering an edit reads the edited message, which may still be queued before the edit.
             if (request.Command is EditCommand)
                 await turn.Ready.ConfigureAwait(false);
             var (command, rejection) = await FilterAsync(request.Room!, request.Command, context).ConfigureAwait(false);
@@ -41,25 +48,25 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         return await reply.ConfigureAwait(false);
     }
 
-    /// <summary>Returns the message as the filters have passed it.</summary>
-    public async Task<Result<OutgoingMessage>> CheckAsync(OutgoingMessage sent)
+    /// <summary>Runs the filters, and returns the possibly rewritten message or a rejection.</summary>
+    public async Task<Result<OutgoingMessage>> CheckAsync(OutgoingMessage original)
     {
         try
         {
-            var (passed, rejection) = await _calls
-                .RunAsync((scope, cancel) => RunAsync(scope, sent, cancel))
+            var (filtered, rejection) = await _calls
+                .RunAsync((scope, cancel) => RunFiltersAsync(scope, original, cancel))
                 .ConfigureAwait(false);
             if (rejection is not null)
                 return rejection;
-            if (ReferenceEquals(passed, sent))
-                return Result.Of(sent);
-            if (passed.Text.Length > Draft.CharactersMax)
-                return Rejections.Of(RoomRefusal.TextTooLong, sent.Room);
-            return
-                (Rejection.UnlessText(passed.Text, "text") ?? CustomData.Validate("", CustomData.TextOf(passed.Data)))
-                    is { } invalid
-                ? throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}")
-                : Result.Of(passed);
+            if (ReferenceEquals(filtered, original))
+                return Result.Of(original);
+            if (filtered.Text.Length > Draft.CharactersMax)
+                return Rejections.Of(RoomRefusal.TextTooLong, original.Room);
+            var invalid = Rejection.UnlessText(filtered.Text, "text")
+                ?? CustomData.Validate("", CustomData.TextOf(filtered.Data));
+            if (invalid is not null)
+                throw new InvalidOperationException($"The rewritten message is invalid: {invalid.Message}");
+            return Result.Of(filtered);
         }
         catch (ApplicationBusyException)
         {
@@ -76,16 +83,17 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
         }
     }
 
-    /// <summary>The same for a change of a message, which gets that message's type first.</summary>
+    /// <summary>Runs the filters on a change to a stored message, after reading that message's type.</summary>
     public async Task<Result<OutgoingMessage>> CheckChangeAsync(OutgoingMessage change, RequestContext context)
     {
-        var (type, unreadable) = await TypeOfAsync(change.Room, change.EditOf, context).ConfigureAwait(false);
+        var (type, unreadable) = await ReadTypeAsync(change.Room, change.EditOf, context).ConfigureAwait(false);
         return unreadable
             ?? await CheckAsync(change with { Type = type, Principal = context.Caller.Principal })
                 .ConfigureAwait(false);
     }
 
-    private static OutgoingMessage? MessageOf(string room, RoomCommand command) =>
+    /// <summary>Returns the message that filters see for a command, or null if the command is not filtered.</summary>
+    private static OutgoingMessage? ToOutgoingMessage(string room, RoomCommand command) =>
         command switch
         {
             SayCommand say => new(room, say.User, say.Text)
@@ -103,19 +111,24 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
             _ => null,
         };
 
-    /// <summary>An edit keeps the type of its message, by which a filter may judge the new data.</summary>
-    private static async Task<Result<string>> TypeOfAsync(string room, long seq, RequestContext context)
+    /// <summary>
+    /// Reads a stored message's type. An edit keeps the type, and a filter may need it to judge the new data.
+    /// </summary>
+    private static async Task<Result<string>> ReadTypeAsync(string room, long seq, RequestContext context)
     {
         var request = new HistoryRequest(room, Math.Max(0, seq - 1), IsBackwards: false, Limit: 1);
         var (page, denied) = await request.HandleAsync(context).ConfigureAwait(false);
         if (denied is not null)
             return denied;
-        return page.Items is [{ Event: SaidEvent said } item] && item.Seq == seq
-            ? Result.Of(said.Type)
+        return page.Items is [{ Event: SaidEvent message } item] && item.Seq == seq
+            ? Result.Of(message.Type)
             : Rejections.Of(RoomRefusal.NoSuchMessage, room);
     }
 
-    private static RoomCommand Rewritten(RoomCommand command, OutgoingMessage message) =>
+    /// <summary>
+    /// Applies a rewrite. The command keeps its original fingerprint, so that the room recognizes a retry.
+    /// </summary>
+    private static RoomCommand Rewrite(RoomCommand command, OutgoingMessage message) =>
         command is SayCommand say
             ? say with
             {
@@ -130,7 +143,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
                 MarkAsSent = command.Fingerprint,
             };
 
-    private static async Task<Result<OutgoingMessage>> RunAsync(
+    private static async Task<Result<OutgoingMessage>> RunFiltersAsync(
         IServiceProvider scope,
         OutgoingMessage message,
         CancellationToken cancel
@@ -148,7 +161,7 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
     }
 
     /// <exception cref="HostException">The database is unavailable.</exception>
-    private async Task<ValueList<MessageFile>> AttachmentsAsync(string room, SayCommand say)
+    private async Task<ValueList<MessageFile>> ReadAttachmentsAsync(string room, SayCommand say)
     {
         var files = await services
             .GetRequiredService<IRoomFiles>()
@@ -159,20 +172,19 @@ internal sealed class MessageFilters(IServiceProvider services, TimeSpan timeout
 
     private async Task<Result<RoomCommand>> FilterAsync(string room, RoomCommand command, RequestContext context)
     {
-        if (MessageOf(room, command) is not { } sent)
+        if (ToOutgoingMessage(room, command) is not { } original)
             return Result.Of(command);
-        sent = sent with { Principal = context.Caller.Principal };
+        original = original with { Principal = context.Caller.Principal };
         if (command is SayCommand { Files.Count: > 0 } say)
-            sent = sent with { Attachments = await AttachmentsAsync(room, say).ConfigureAwait(false) };
-        var (passed, rejection) = await (
-            command is EditCommand ? CheckChangeAsync(sent, context) : CheckAsync(sent)
-        ).ConfigureAwait(false);
+            original = original with { Attachments = await ReadAttachmentsAsync(room, say).ConfigureAwait(false) };
+        var checking = command is EditCommand ? CheckChangeAsync(original, context) : CheckAsync(original);
+        var (filtered, rejection) = await checking.ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
-        if (passed.Text == sent.Text && CustomData.TextOf(passed.Data) == CustomData.TextOf(sent.Data))
+        if (filtered.Text == original.Text && CustomData.TextOf(filtered.Data) == CustomData.TextOf(original.Data))
             return Result.Of(command);
-        return passed.Text.Length > ChatRoom.TextCharactersMax
+        return filtered.Text.Length > ChatRoom.TextCharactersMax
             ? Rejections.Of(RoomRefusal.TextTooLong, room)
-            : Result.Of(Rewritten(command, passed));
+            : Result.Of(Rewrite(command, filtered));
     }
 }

@@ -3,39 +3,54 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>What the caller may read of a room right now. Every request that returns a room's content asks it first.</summary>
+/// <summary>
+/// Returns which events of a room the caller may read right now. Every request that returns a room's content makes this
+/// check first.
+/// </summary>
 internal sealed record AccessRequest(string Room) : Request<RoomAccess>(Room)
 {
-    /// <summary>For reading what is there, and never for a stream: that would go on into the conference's next meeting.</summary>
+    /// <summary>
+    /// Whether former participants may read a conference that has ended. Never set it for a subscription, which would
+    /// continue into the conference's next meeting.
+    /// </summary>
     public bool AlsoAfterTheEnd { get; init; }
 
-    /// <summary>A room that takes longer to answer causes a <see cref="TimeoutException"/>.</summary>
+    /// <summary>How long to wait for the room's reply before a <see cref="TimeoutException"/> is thrown.</summary>
     public TimeSpan Patience { get; init; } = Timeout.InfiniteTimeSpan;
 
     public override async Task<Result<RoomAccess>> HandleAsync(RequestContext context)
     {
-        var standing = await context
+        var membership = await context
             .Host.MembershipAsync(Room!, context.Caller.User)
             .WaitAsync(Patience)
             .ConfigureAwait(false);
         return Of(
             context.Caller,
             Room!,
-            AlsoAfterTheEnd && standing.ReadsAfterEnd ? standing with { JoinedSeq = standing.Head } : standing
+            AlsoAfterTheEnd && membership.ReadsAfterEnd ? membership with { JoinedSeq = membership.Head } : membership
         );
     }
 
-    /// <summary>For what describes a room, as opposed to its messages. The application's own calls wake no room.</summary>
+    /// <summary>
+    /// Returns a rejection unless the caller is a member or an administrator. It guards a room's description and
+    /// members, not its messages. The application's own calls pass without starting the room's actor.
+    /// </summary>
     public static async Task<Rejection?> UnlessMemberOrAdminAsync(RequestContext context, string room)
     {
         if (context.Caller.IsTrusted)
             return null;
-        var standing = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
-        return context.Caller.IsAdmin && standing.Head > 0 ? null : Of(context.Caller, room, standing).Rejection;
+        var membership = await context.Host.MembershipAsync(room, context.Caller.User).ConfigureAwait(false);
+        return context.Caller.IsAdmin && membership.Head > 0 ? null : Of(context.Caller, room, membership).Rejection;
     }
 
-    public static Result<RoomAccess> Of(Caller caller, string room, MembershipStatus standing) =>
-        caller is { IsTrusted: true, ReadsAsUser: false } ? Result.Of(new RoomAccess(Since: 1, From: 1, standing.Head))
-        : RoomAccess.Of(standing) is { IsMember: true } access ? Result.Of(access)
-        : Rejections.Of(RoomRefusal.NotInRoom, room);
+    /// <summary>
+    /// Returns what the caller may read with the given membership, or a rejection if that is nothing.
+    /// </summary>
+    public static Result<RoomAccess> Of(Caller caller, string room, MembershipStatus membership)
+    {
+        if (caller is { IsTrusted: true, ReadsAsUser: false })
+            return Result.Of(new RoomAccess(Since: 1, From: 1, membership.Head));
+        var access = RoomAccess.Of(membership);
+        return access.IsMember ? Result.Of(access) : Rejections.Of(RoomRefusal.NotInRoom, room);
+    }
 }

@@ -3,8 +3,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>A page of all chat rooms for the application itself, and for an administrator of those that they administer.</summary>
-/// <param name="After">The cursor that the page before gave; empty for the first page.</param>
+/// <summary>
+/// Returns a page of chat rooms. The application sees all rooms, and an administrator those that they administer.
+/// </summary>
+/// <param name="After">The cursor from the previous page; empty for the first page.</param>
 /// <param name="Limit">The size of the page.</param>
 internal sealed record AllRoomsRequest(string After, long Limit) : Request<DirectoryPage>(Room: null)
 {
@@ -17,11 +19,11 @@ internal sealed record AllRoomsRequest(string After, long Limit) : Request<Direc
     {
         if (context.Caller is { IsTrusted: false, IsAdmin: false })
             return new Rejection(nameof(RoomRefusal.NotAllowed), "Only administrators may list all rooms.");
-        var scroll = new RoomScroll(context, context.Host.Store.ListAsync)
+        var pager = new RoomScroll(context, context.Host.Store.ListAsync)
         {
             Effects = RoomEffects.List,
             AsAdmin = true,
         };
-        return await scroll.PageAsync(After, (int)Limit).ConfigureAwait(false);
+        return await pager.PageAsync(After, (int)Limit).ConfigureAwait(false);
     }
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Commands;
 
-/// <summary>The users whom the caller has blocked.</summary>
+/// <summary>Returns the users whom the caller has blocked.</summary>
 internal sealed record BlockedUsersRequest() : Request<IReadOnlyList<string>>(Room: null)
 {
     public override async Task<Result<IReadOnlyList<string>>> HandleAsync(RequestContext context) =>

@@ -4,7 +4,10 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>What the caller may know of a conference, as of an event. The application itself, with the empty name, may know all.</summary>
+/// <summary>
+/// Returns the part of a conference's state that the caller may see, and the membership status, which names the last
+/// event included. The application itself, whose user name is empty, sees everything.
+/// </summary>
 internal sealed record ConferenceStateRequest(string Room)
     : Request<(ConferenceState State, MembershipStatus Status)>(Room)
 {
@@ -12,11 +15,11 @@ internal sealed record ConferenceStateRequest(string Room)
         RequestContext context
     )
     {
-        var standing = await context
+        var membership = await context
             .Host.MembershipAsync(Room!, context.Caller.User, withState: true)
             .ConfigureAwait(false);
-        return standing.Conference is { } state
-            ? Result.Of((state, standing))
+        return membership.Conference is { } state
+            ? Result.Of((state, membership))
             : Rejections.Of(RoomRefusal.NotInRoom, Room!);
     }
 }

@@ -2,15 +2,17 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>A page of the history that the caller may read, from the database.</summary>
+/// <summary>Reads a page of a room's history from the database, limited to what the caller may read.</summary>
 /// <param name="Room">The room's key.</param>
-/// <param name="From">The page lies after this sequence number, or with <paramref name="IsBackwards"/> before it.</param>
-/// <param name="IsBackwards">The direction.</param>
+/// <param name="From">
+/// The page lies after this sequence number, or with <paramref name="IsBackwards"/> before it.
+/// </param>
+/// <param name="IsBackwards">Whether the caller pages towards older events.</param>
 /// <param name="Limit">The size of the page.</param>
 internal sealed record HistoryRequest(string Room, long From, bool IsBackwards, long Limit)
     : Request<HistorySlice>(Room)
 {
-    /// <summary>Other events are left out, and do not count against the limit.</summary>
+    /// <summary>Whether to return only messages. Other events then do not count against the limit.</summary>
     public bool OnlyMessages { get; init; }
 
     public override Rejection? Validate(Caller caller) =>

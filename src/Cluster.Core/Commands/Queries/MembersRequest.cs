@@ -2,15 +2,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>A page of a room's members, by name.</summary>
+/// <summary>Returns a page of a room's members, sorted by name.</summary>
 /// <param name="Room">The room's key.</param>
-/// <param name="After">The last name of the page before; empty for the first page.</param>
+/// <param name="After">The last name of the previous page; empty for the first page.</param>
 /// <param name="Limit">The size of the page.</param>
 internal sealed record MembersRequest(string Room, string After, long Limit) : Request<IReadOnlyList<RoomMember>>(Room)
 {
     public const int ListMax = 500;
 
-    /// <summary>Lists those who are invited instead, which members may ask because they may invite.</summary>
+    /// <summary>Whether to list the invited users instead. Members may see them, because members may invite.</summary>
     public bool Invited { get; init; }
 
     public override bool FavoursAdmins => true;
@@ -23,10 +23,7 @@ internal sealed record MembersRequest(string Room, string After, long Limit) : R
     {
         if (await AccessRequest.UnlessMemberOrAdminAsync(context, Room!).ConfigureAwait(false) is { } denied)
             return denied;
-        return
-            await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false)
-                is { } members
-            ? Result.Of(members)
-            : Rejections.DatabaseUnavailable();
+        var members = await context.Host.Store.MembersAsync(Room!, After, (int)Limit, Invited).ConfigureAwait(false);
+        return members is not null ? Result.Of(members) : Rejections.DatabaseUnavailable();
     }
 }

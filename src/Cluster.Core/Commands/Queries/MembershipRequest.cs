@@ -2,7 +2,9 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>What a room says of the caller, member or not. A subscription begins with it.</summary>
+/// <summary>
+/// Returns the caller's membership status in a room, also for a non-member. A subscription begins with this request.
+/// </summary>
 internal sealed record MembershipRequest(string Room) : Request<MembershipStatus>(Room)
 {
     public override async Task<Result<MembershipStatus>> HandleAsync(RequestContext context) =>

@@ -3,9 +3,11 @@ using ActorCluster.Search;
 
 namespace ActorCluster.Commands;
 
-/// <summary>A page of the read and unread messages that mention the caller, in all of their chat rooms.</summary>
+/// <summary>
+/// Returns a page of the read and unread messages that mention the caller, in all of their chat rooms.
+/// </summary>
 /// <param name="Limit">The size of the page.</param>
-/// <param name="Before">The cursor that the page before gave; 0 for the newest message.</param>
+/// <param name="Before">The cursor from the previous page; 0 to start with the newest message.</param>
 internal sealed record MentionsRequest(long Limit, long Before = 0) : Request<MessagePage>(Room: null)
 {
     private const int FoundMax = 100;

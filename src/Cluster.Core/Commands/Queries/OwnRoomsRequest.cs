@@ -3,14 +3,18 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <param name="Rooms">The most recently active first.</param>
+/// <summary>A page of a user's room list.</summary>
+/// <param name="Rooms">The rooms, the most recently active first.</param>
 /// <param name="Next">How many rooms the next page skips; 0 if this is the last.</param>
 internal sealed record OwnRoomsPage(IReadOnlyList<OwnRoom> Rooms, long Next);
 
-/// <summary>A page of the rooms and conferences that the caller is a member of or invited to. Memberships fill the pages first.</summary>
+/// <summary>
+/// Returns a page of the rooms and conferences that the caller is a member of or invited to. Memberships fill the pages
+/// before invitations do.
+/// </summary>
 internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Room: null)
 {
-    /// <summary>The key of the one room that is wanted; null for all.</summary>
+    /// <summary>The key of the only room to return; null for all rooms.</summary>
     public string? Only { get; init; }
 
     public override async Task<Result<OwnRoomsPage>> HandleAsync(RequestContext context)

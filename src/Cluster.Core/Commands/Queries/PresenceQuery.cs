@@ -3,13 +3,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>What others may know of some users, each once, in ordinal order.</summary>
+/// <summary>Returns the presence of users as others may see it, each user once and in ordinal order.</summary>
 internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
     : Request<IReadOnlyList<PersonPresence>>(Room: null)
 {
     private const int UsersMax = 500;
 
-    /// <summary>How many more names the caller gave, which nobody has.</summary>
+    /// <summary>
+    /// The number of further names in the request that matched no user. They count towards the size limit.
+    /// </summary>
     public int Unknown { get; init; }
 
     public override Rejection? Validate(Caller caller) =>

@@ -2,7 +2,10 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>The description of a chat room, for its members and administrators. The application gets null if there is no such room.</summary>
+/// <summary>
+/// Returns a chat room's description to its members and administrators. The application gets null if there is no such
+/// room.
+/// </summary>
 internal sealed record RoomInfoRequest(string Room) : Request<RoomInfo?>(Room)
 {
     public override bool FavoursAdmins => true;

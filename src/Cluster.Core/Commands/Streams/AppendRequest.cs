@@ -5,12 +5,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>A client's piece of its open message. It is stored before it is answered, and may be repeated.</summary>
+/// <summary>
+/// Appends a client's piece of text to its open streamed message. The piece is stored before the reply, and a retry is
+/// safe.
+/// </summary>
 /// <param name="Room">The room's key.</param>
 /// <param name="Of">The message's sequence number.</param>
-/// <param name="Number">Of the piece, from 1.</param>
-/// <param name="Text">What is added.</param>
-/// <param name="IsLast">The message is complete with it.</param>
+/// <param name="Number">The piece's number, counted from 1.</param>
+/// <param name="Text">The text to append.</param>
+/// <param name="IsLast">Whether this piece completes the message.</param>
 internal sealed record AppendRequest(string Room, long Of, long Number, string Text, bool IsLast)
     : Request<Nothing>(Room)
 {
@@ -20,16 +23,20 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
 
     public override RateCost Cost => RateCost.Change;
 
-    public override Rejection? Validate(Caller caller) =>
-        Number is < 1 or > PiecesMax ? Rejection.OutOfRange("piece", $"append needs a piece of 1 to {PiecesMax}.")
-        : Text.Length > ChatRoom.TextCharactersMax ? Rejections.Of(RoomRefusal.TextTooLong, Room!)
-        : Rejection.UnlessText(Text, "text");
+    public override Rejection? Validate(Caller caller)
+    {
+        if (Number is < 1 or > PiecesMax)
+            return Rejection.OutOfRange("piece", $"append needs a piece of 1 to {PiecesMax}.");
+        if (Text.Length > ChatRoom.TextCharactersMax)
+            return Rejections.Of(RoomRefusal.TextTooLong, Room!);
+        return Rejection.UnlessText(Text, "text");
+    }
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unknown)
-            return unknown;
-        var (piece, rejection) = await FilteredAsync(context).ConfigureAwait(false);
+        if (RoomRequest.UnlessAllHave(StreamCodec.Capability, context.Host) is { } unsupported)
+            return unsupported;
+        var (piece, rejection) = await FilterAsync(context).ConfigureAwait(false);
         if (rejection is not null)
             return rejection;
 
@@ -48,8 +55,11 @@ internal sealed record AppendRequest(string Room, long Of, long Number, string T
     private Task<RoomReply> ExecuteAsync(RequestContext context, RoomCommand command) =>
         context.Host.ExecuteAsync(Room!, command, new CommandIds().Next(), IRoomHost.Unordered);
 
-    /// <summary>Filters see the stored text with the piece. A piece that they have not seen in its place goes on without its text.</summary>
-    private async Task<Result<Piece>> FilteredAsync(RequestContext context)
+    /// <summary>
+    /// Runs the filters on the stored text plus this piece. If there is no stored draft, or it already has this piece's
+    /// number, the piece is sent without its text, so that no unfiltered text reaches the room.
+    /// </summary>
+    private async Task<Result<Piece>> FilterAsync(RequestContext context)
     {
         var piece = new Piece(Number, Piece.KeepAll, Text);
         if (context.Filters is not { } filters || Text.Length == 0)

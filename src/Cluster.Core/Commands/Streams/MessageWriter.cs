@@ -12,21 +12,28 @@ internal sealed class MessageWriter(
     StreamOptions options
 )
 {
-    /// <summary>In a row. Filters are called so often that one timeout must not end the message.</summary>
+    /// <summary>
+    /// The number of consecutive filter failures that end the message. Filters are called so often that a single
+    /// timeout must not end it.
+    /// </summary>
     private const int FilterFailuresMax = 3;
 
     private static readonly TimeSpan s_sendEvery = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>A writer whose source is silent learns so soon that its message was stopped.</summary>
-    private static readonly TimeSpan s_aliveEvery = TimeSpan.FromSeconds(1);
+    /// <summary>
+    /// While the source yields nothing, the writer calls the room this often, and so learns whether the message was
+    /// stopped.
+    /// </summary>
+    private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan s_sourceSilenceMax = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan s_cancelledEndsWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_interruptTimeout = TimeSpan.FromSeconds(2);
 
     private readonly PieceBuffer _buffer = new();
     private int _filterFailures;
 
-    /// <exception cref="ArgumentException">An option is invalid; thrown at once.</exception>
+    /// <summary>Opens the message, copies the pieces into it, and ends it.</summary>
+    /// <exception cref="ArgumentException">An option is invalid. This is thrown synchronously.</exception>
     public Task<StreamResult> WriteAsync(IAsyncEnumerable<string> pieces, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(pieces);
@@ -47,10 +54,10 @@ internal sealed class MessageWriter(
 
     private static async Task InterruptAsync(DraftSender sender)
     {
-        using var patience = new CancellationTokenSource(s_cancelledEndsWithin);
+        using var timeout = new CancellationTokenSource(s_interruptTimeout);
 
-        // If it fails, the room interrupts the message later.
-        await ((Task)sender.EndAsync(StreamState.Interrupted, patience.Token)).ConfigureAwait(
+        // If this call fails, the room interrupts the message later by itself.
+        await ((Task)sender.EndAsync(StreamState.Interrupted, timeout.Token)).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing
         );
     }
@@ -72,13 +79,13 @@ internal sealed class MessageWriter(
                 refusal = await CopyAsync(pieces, sender, opened.Seq, cancel).ConfigureAwait(false);
             var isWhole = refusal == RoomRefusal.None;
             var failure = isWhole ? _buffer.Failure : null;
-            var how = isWhole && failure is null ? StreamState.Complete : StreamState.Interrupted;
-            var ended = await sender.EndAsync(how, cancel).ConfigureAwait(false);
+            var state = isWhole && failure is null ? StreamState.Complete : StreamState.Interrupted;
+            var ended = await sender.EndAsync(state, cancel).ConfigureAwait(false);
             failure?.Throw();
             var result =
                 ended.Seq > 0
-                    ? new StreamResult(opened.Seq, how, sender.Text)
-                    : await ReadAsync(opened.Seq, cancel).ConfigureAwait(false);
+                    ? new StreamResult(opened.Seq, state, sender.Text)
+                    : await ReadResultAsync(opened.Seq, cancel).ConfigureAwait(false);
             return result with { Refusal = isWhole ? ended.Refusal : refusal };
         }
         catch (Exception cause)
@@ -89,7 +96,10 @@ internal sealed class MessageWriter(
         }
     }
 
-    /// <summary>Until the source ends, or no more is taken.</summary>
+    /// <summary>
+    /// Sends the source's text to the room until the source ends, or the room or a filter rejects the text.
+    /// </summary>
+    /// <returns><see cref="RoomRefusal.None"/> if all the text was accepted.</returns>
     /// <exception cref="TimeoutException">The source has stalled.</exception>
     private async Task<RoomRefusal> CopyAsync(
         IAsyncEnumerable<string> pieces,
@@ -101,21 +111,22 @@ internal sealed class MessageWriter(
         using var reading = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var stop = reading.Token;
 
-        // It is not awaited, since a source may ignore its token.
+        // The reader is not awaited, because a source may ignore its cancellation token.
         _ = Task.Run(() => _buffer.ReadAsync(pieces, stop), stop);
         try
         {
             for (var written = ""; ; await Task.Delay(s_sendEvery, cancel).ConfigureAwait(false))
             {
-                await _buffer.ChangedAsync(s_aliveEvery, cancel).ConfigureAwait(false);
+                await _buffer.ChangedAsync(s_keepAliveInterval, cancel).ConfigureAwait(false);
                 var hasEnded = _buffer.HasEnded;
                 var text = _buffer.Text();
-                var (shown, rejection) =
+                var (filteredText, rejection) =
                     text == written ? Result.Of(sender.Text) : await FilterAsync(text, seq).ConfigureAwait(false);
                 _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
-                if (rejection is { RetryAfterMs: null } && _filterFailures is 0 or >= FilterFailuresMax)
+                var wasRejectedOrKeepsFailing = _filterFailures is 0 or >= FilterFailuresMax;
+                if (rejection is { RetryAfterMs: null } && wasRejectedOrKeepsFailing)
                     return RoomRefusal.Filtered;
-                var refusal = await sender.SendAsync(shown ?? sender.Text, cancel).ConfigureAwait(false);
+                var refusal = await sender.SendAsync(filteredText ?? sender.Text, cancel).ConfigureAwait(false);
                 if (refusal != RoomRefusal.None)
                     return refusal;
                 if (rejection is null)
@@ -148,13 +159,13 @@ internal sealed class MessageWriter(
         return rejection is null ? Result.Of(passed.Text) : rejection;
     }
 
-    private async Task<StreamResult> ReadAsync(long seq, CancellationToken cancel)
+    private async Task<StreamResult> ReadResultAsync(long seq, CancellationToken cancel)
     {
         var page = await calls
             .SendAsync("", new HistoryRequest(room, seq - 1, IsBackwards: false, Limit: 1), cancel)
             .ConfigureAwait(false);
-        return page.Items is [{ Event: SaidEvent said } item] && item.Seq == seq
-            ? new StreamResult(seq, said.Stream, said.Text)
+        return page.Items is [{ Event: SaidEvent message } item] && item.Seq == seq
+            ? new StreamResult(seq, message.Stream, message.Text)
             : new StreamResult(seq, StreamState.None, "");
     }
 }

@@ -6,26 +6,33 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Collects the application's pieces at their own pace, while the writer sends at the room's. Thread-safe.</summary>
+/// <summary>
+/// Buffers the pieces of a streamed message, so that the application's source and the <see cref="MessageWriter"/> each
+/// run at their own rate. Thread-safe.
+/// </summary>
 internal sealed class PieceBuffer
 {
     private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
     private readonly StringBuilder _text = new();
-    private long _grewAt = Stopwatch.GetTimestamp();
+    private long _lastPieceAt = Stopwatch.GetTimestamp();
     private volatile bool _hasEnded;
 
-    /// <summary>Read it before the text, which is then all that there is.</summary>
+    /// <summary>Whether the source has ended. Read this before <see cref="Text"/>, which is then complete.</summary>
     public bool HasEnded => _hasEnded;
 
-    /// <summary>It has ended because the text did not fit.</summary>
+    /// <summary>Whether reading has ended because the text exceeded the maximum length.</summary>
     public bool IsCut { get; private set; }
 
-    /// <summary>What the source has thrown; null for nothing.</summary>
+    /// <summary>The exception that the source has thrown; null for none.</summary>
     public ExceptionDispatchInfo? Failure { get; private set; }
 
-    public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _grewAt));
+    /// <summary>The time since the source's last piece.</summary>
+    public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _lastPieceAt));
 
-    /// <summary>The text so far. Half a character at its end waits for the other half, and any other half becomes U+FFFD.</summary>
+    /// <summary>
+    /// Returns the text so far. A high surrogate at the end is held back until its pair arrives, and any other unpaired
+    /// surrogate becomes U+FFFD.
+    /// </summary>
     public string Text()
     {
         string text;
@@ -34,14 +41,14 @@ internal sealed class PieceBuffer
         return ChatNames.HasHalfPair(text) ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) : text;
     }
 
-    /// <summary>Returns when there is more, or after the time.</summary>
+    /// <summary>Waits until the text grows, the source ends, or the given time has passed.</summary>
     public async Task ChangedAsync(TimeSpan within, CancellationToken cancel)
     {
         if (_changes.Reader.TryRead(out _))
             return;
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        patience.CancelAfter(within);
-        await ((Task)_changes.Reader.ReadAsync(patience.Token).AsTask()).ConfigureAwait(
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(within);
+        await ((Task)_changes.Reader.ReadAsync(timeout.Token).AsTask()).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing
         );
         cancel.ThrowIfCancellationRequested();
@@ -68,14 +75,14 @@ internal sealed class PieceBuffer
 
     private bool TryAdd(string piece)
     {
-        Volatile.Write(ref _grewAt, Stopwatch.GetTimestamp()); // An empty piece shows that the source is alive.
+        Volatile.Write(ref _lastPieceAt, Stopwatch.GetTimestamp()); // An empty piece shows that the source is alive.
         if (piece.Length == 0)
             return true;
         lock (_text)
         {
-            var room = Draft.CharactersMax - _text.Length;
-            IsCut = piece.Length > room;
-            _text.Append(piece, 0, Math.Min(piece.Length, room));
+            var capacity = Draft.CharactersMax - _text.Length;
+            IsCut = piece.Length > capacity;
+            _text.Append(piece, 0, Math.Min(piece.Length, capacity));
         }
 
         _changes.Writer.TryWrite(true);

@@ -2,10 +2,13 @@ using System.Text.Json;
 
 namespace ActorCluster.ChatRooms;
 
-/// <summary>What a streamed message has beside its text.</summary>
+/// <summary>The options of a streamed message, for <see cref="IChatRooms.StreamAsync"/>.</summary>
 public sealed record StreamOptions
 {
-    /// <summary>The sequence number of the message that it replies to, whose author may stop it; 0 for none.</summary>
+    /// <summary>
+    /// The sequence number of the message that this one replies to, whose author may stop the stream; 0 (the default)
+    /// for none.
+    /// </summary>
     public long ReplyTo { get; init; }
 
     /// <inheritdoc cref="ChatMessage.Type" />
@@ -14,24 +17,31 @@ public sealed record StreamOptions
     /// <inheritdoc cref="ChatMessage.Data" />
     public JsonElement? Data { get; init; }
 
-    /// <summary>An idempotency key. A second call with it makes no second message.</summary>
+    /// <summary>
+    /// The idempotency key; null (the default) for none. A second call with the same key creates no second message.
+    /// </summary>
     public Guid? Once { get; init; }
 
     /// <summary>
-    /// With <see cref="Once"/>: the number of a job's attempt, from 1. A later attempt takes the open message over and replaces its
-    /// text. For that, a cancelled call leaves the message open for 30 s. 0, the default, is for a writer without attempts.
+    /// The number of a job's attempt, counted from 1, which requires <see cref="Once"/>; 0 (the default) for a writer
+    /// that is not retried. A later attempt takes over the open message and replaces its text. To allow that, a
+    /// cancelled attempt leaves the message open for 30 seconds.
     /// </summary>
     public int Attempt { get; init; }
 }
 
 /// <summary>How a streamed message has ended.</summary>
-/// <param name="Seq">Its sequence number; 0 if the room has rejected it from the beginning.</param>
+/// <param name="Seq">The message's sequence number; 0 if the room rejected it at the start.</param>
 /// <param name="State">
-/// <see cref="StreamState.None"/> if it was rejected or deleted, and <see cref="StreamState.Open"/> if a later attempt has taken it over.
+/// The final state. It is <see cref="StreamState.None"/> if the message was rejected or deleted, and
+/// <see cref="StreamState.Open"/> if a later attempt has taken it over.
 /// </param>
-/// <param name="Text">What readers see.</param>
+/// <param name="Text">The text that readers see.</param>
 public sealed record StreamResult(long Seq, StreamState State, string Text)
 {
-    /// <summary>Why the room or a filter took no more text; <see cref="RoomRefusal.None"/> if all was taken.</summary>
+    /// <summary>
+    /// The reason why the room or a filter rejected further text; <see cref="RoomRefusal.None"/> if all text was
+    /// accepted.
+    /// </summary>
     public RoomRefusal Refusal { get; init; }
 }

@@ -4,22 +4,29 @@ using ActorCluster.ChatRooms;
 namespace ActorCluster.Users;
 
 /// <summary>
-/// Your application's users. Register it as a singleton or scoped service. The gateway and the HTTP API then resolve every user
-/// name that a client sends, and reject those that nobody has. Your own calls of <see cref="IChatRooms"/> are not checked.
+/// Looks up your application's users. Register it as a singleton or scoped service. The gateway and the HTTP API then
+/// resolve every user name that a client sends, and reject unknown names. Your own calls of <see cref="IChatRooms"/>
+/// are not checked.
 /// </summary>
-/// <remarks>If a call throws, or takes longer than <c>Cluster:Limits:DirectoryTimeout</c>, the client is told to retry.</remarks>
+/// <remarks>
+/// If a call throws, or takes longer than <c>Cluster:Limits:DirectoryTimeout</c> (2 seconds by default), the client is
+/// told to retry.
+/// </remarks>
 public interface IUserDirectory
 {
-    /// <summary>Finds the user whom the caller means.</summary>
+    /// <summary>Resolves a name that a client has sent to a user id.</summary>
     /// <param name="caller">The signed-in user, for directories that hide some users from others.</param>
-    /// <param name="name">A user id, or whatever else your sign-in accepts for one, such as another spelling or an address.</param>
+    /// <param name="name">
+    /// A user id, or whatever else your sign-in accepts for one, such as another spelling or an address.
+    /// </param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
     /// <returns>The id with which that user signs in; null if there is no such user.</returns>
     ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel);
 
     /// <summary>
-    /// Describes up to 1,000 users by their ids, and leaves out those that it does not know. These are shown with the display name
-    /// of their last sign-in. Implement it also to save one call of <see cref="ResolveAsync"/> for each user of a list.
+    /// Returns the profiles of up to 1,000 users by their ids. Leave out unknown users; they are shown with the display
+    /// name of their last sign-in. By default it returns none. Implementing it also saves a call of
+    /// <see cref="ResolveAsync"/> for each user of a list.
     /// </summary>
     ValueTask<IReadOnlyList<UserProfile>> DescribeAsync(
         ClaimsPrincipal caller,
@@ -27,7 +34,9 @@ public interface IUserDirectory
         CancellationToken cancel
     ) => new([]);
 
-    /// <summary>Returns up to <paramref name="limit"/> users that match what the caller has typed. By default it finds none.</summary>
+    /// <summary>
+    /// Returns up to <paramref name="limit"/> users that match what the caller has typed. By default it finds none.
+    /// </summary>
     ValueTask<IReadOnlyList<UserProfile>> SearchAsync(
         ClaimsPrincipal caller,
         string text,
@@ -38,15 +47,21 @@ public interface IUserDirectory
 
 /// <summary>How a user is shown to others.</summary>
 /// <param name="Id">The id with which the user signs in.</param>
-/// <param name="DisplayName">Shown as text, and cut after 100 characters.</param>
+/// <param name="DisplayName">The name to show, as plain text. It is truncated to 100 characters.</param>
 public sealed record UserProfile(string Id, string DisplayName)
 {
-    /// <summary>The address of a picture, at most 1,000 characters; empty for none.</summary>
+    /// <summary>
+    /// The URL of a picture, at most 1,000 characters; empty (the default) for none. A longer URL is dropped.
+    /// </summary>
     public string AvatarUrl { get; init; } = "";
 
-    /// <summary>The user cannot sign in at present. Clients may show that; messages to the user are still accepted.</summary>
+    /// <summary>
+    /// Whether the user cannot sign in at present. Clients may show that; messages to the user are still accepted.
+    /// </summary>
     public bool IsLocked { get; init; }
 
-    /// <summary>Another user's name looks the same, so clients should show the id too.</summary>
+    /// <summary>
+    /// Whether another user's display name looks the same, in which case clients should show the id too.
+    /// </summary>
     public bool IsAmbiguous { get; init; }
 }

@@ -7,34 +7,38 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Commands;
 
-/// <summary>Asks the application's <see cref="IUserDirectory"/>. Each call throws a retryable <see cref="HostException"/> if that fails.</summary>
+/// <summary>
+/// Calls the application's <see cref="IUserDirectory"/>. If the directory throws or times out, each method throws a
+/// retryable <see cref="HostException"/>.
+/// </summary>
 internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, ILogger<IUserDirectory> log)
 {
-    private const int CallsAtOnce = 16;
+    private const int ConcurrentCallsMax = 16;
 
     private readonly ApplicationCalls _calls = new(services, timeout);
 
-    /// <summary>Whether the application has registered one.</summary>
+    /// <summary>Whether the application has registered a user directory.</summary>
     public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IUserDirectory>(services);
 
     public static Rejection Unknown(string name) => new("UnknownUser", $"There is no user '{name}'.");
 
-    /// <summary>The ids of those names that somebody has.</summary>
+    /// <summary>Returns the user id for each name. Names that match no user are left out.</summary>
     public async Task<IReadOnlyDictionary<string, string>> ResolveAsync(Caller caller, IReadOnlyList<string> names)
     {
+        // One batch call finds the names that are exact ids. The others are resolved one by one.
         var described = names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false) : [];
         var ids = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
         foreach (var exact in described.Select(profile => profile.Id).Intersect(names))
             ids[exact] = exact;
-        var limits = new ParallelOptions { MaxDegreeOfParallelism = CallsAtOnce };
+        var limits = new ParallelOptions { MaxDegreeOfParallelism = ConcurrentCallsMax };
         await Parallel
             .ForEachAsync(names.Except(ids.Keys), limits, async (name, _) =>
             {
-                if (
-                    await AskAsync((directory, cancel) => IdOfAsync(directory, caller, name, cancel))
-                        .ConfigureAwait(false) is
-                    { } id
-                )
+                var id = await CallDirectoryAsync(
+                        (directory, cancel) => ResolveOneAsync(directory, caller, name, cancel)
+                    )
+                    .ConfigureAwait(false);
+                if (id is not null)
                     ids[name] = id;
             })
             .ConfigureAwait(false);
@@ -42,12 +46,14 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     }
 
     public Task<IReadOnlyList<UserProfile>> DescribeAsync(Caller caller, IReadOnlyList<string> ids) =>
-        AskAsync((directory, cancel) => directory.DescribeAsync(caller.Principal!, ids, cancel).AsTask());
+        CallDirectoryAsync((directory, cancel) => directory.DescribeAsync(caller.Principal!, ids, cancel).AsTask());
 
     public Task<IReadOnlyList<UserProfile>> SearchAsync(Caller caller, string text, int limit) =>
-        AskAsync((directory, cancel) => directory.SearchAsync(caller.Principal!, text, limit, cancel).AsTask());
+        CallDirectoryAsync(
+            (directory, cancel) => directory.SearchAsync(caller.Principal!, text, limit, cancel).AsTask()
+        );
 
-    private static async Task<string?> IdOfAsync(
+    private static async Task<string?> ResolveOneAsync(
         IUserDirectory directory,
         Caller caller,
         string name,
@@ -57,7 +63,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
             ? ChatNames.User(id)
             : null;
 
-    private async Task<T> AskAsync<T>(Func<IUserDirectory, CancellationToken, Task<T>> ask)
+    private async Task<T> CallDirectoryAsync<T>(Func<IUserDirectory, CancellationToken, Task<T>> ask)
     {
         try
         {

@@ -1,14 +1,19 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>The rest of the cluster, as the relays of this node's media server see it.</summary>
+/// <summary>Lets this node's media relays call the other nodes' media servers and report failures.</summary>
 internal interface IRelayPeers
 {
-    /// <summary>This node's incarnation.</summary>
+    /// <summary>The id of this node's incarnation.</summary>
     long Self { get; }
 
-    /// <summary>Never throws; a node that does not answer is <see cref="Media.MediaFailure.Unavailable"/>.</summary>
+    /// <summary>
+    /// Sends a request to the node incarnation from which streams originate. Never throws: a timeout is returned as
+    /// <see cref="Media.MediaFailure.Unavailable"/>.
+    /// </summary>
     Task<RelayReply> AskAsync(long origin, RelayCall call);
 
-    /// <summary>Tells the conference and the operator that relays from that server to this one do not work.</summary>
+    /// <summary>
+    /// Notifies the conference, and logs, that media relays from the origin to this server do not work.
+    /// </summary>
     void ReportFailure(string conference, long origin, string reason);
 }

@@ -2,29 +2,45 @@ using ActorCluster.Placement;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>When a conference with relays asks placement about its participants, and what follows from the answer.</summary>
-/// <remarks>It knows no clock or actor, and is not thread-safe. What it holds is lost when the conference moves, and is told again.</remarks>
+/// <summary>
+/// Decides when a conference with media relays asks placement to assign its participants to servers, and turns the
+/// result into commands.
+/// </summary>
+/// <remarks>
+/// It uses no clock or actor, and is not thread-safe. Its state is lost when the conference's actor moves, and the
+/// other nodes then report it again.
+/// </remarks>
 internal sealed class ParticipantServers(string name, Conference conference)
 {
-    /// <summary>A new participant counts as sending for so long, until they say what they send.</summary>
-    private static readonly TimeSpan s_newFor = TimeSpan.FromSeconds(10);
+    /// <summary>
+    /// How long a new participant is assumed to send audio and video, unless they report what they send.
+    /// </summary>
+    private static readonly TimeSpan s_newcomerPeriod = TimeSpan.FromSeconds(10);
 
-    /// <summary>The least time since the last request: for a participant without a server, after a change, and without one.</summary>
-    private static readonly TimeSpan s_afterLoss = TimeSpan.FromMilliseconds(200),
-        s_afterChange = TimeSpan.FromSeconds(1);
+    /// <summary>The minimum time between requests while a participant lacks a server, or a server is gone.</summary>
+    private static readonly TimeSpan s_intervalAfterLoss = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The minimum time between requests after the participants or their media have changed.</summary>
+    private static readonly TimeSpan s_intervalAfterChange = TimeSpan.FromSeconds(1);
+
+    /// <summary>The time between requests while nothing changes but the assignment might still improve.</summary>
     private static readonly TimeSpan s_reviewEvery = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, (string Zone, TimeSpan Since)> _newcomers = new(StringComparer.Ordinal);
-    private readonly HashSet<long> _lost = [],
-        _leaving = [];
+    private readonly HashSet<long> _lost = [];
+    private readonly HashSet<long> _leaving = [];
 
-    /// <summary>Servers whose relays have failed. They are not tried again in this call, because each try costs seconds of video.</summary>
+    /// <summary>
+    /// The servers whose relays have failed. They are not tried again until <see cref="Reset"/>, because each attempt
+    /// costs seconds of video.
+    /// </summary>
     private readonly HashSet<long> _failed = [];
-    private TimeSpan _askedAt = TimeSpan.MinValue / 2;
-    private long _askedAtChange = -1;
+    private TimeSpan _requestedAt = TimeSpan.MinValue / 2;
+    private long _changesAtLastRequest = -1;
     private bool _isUrgent;
     private bool _isSettled;
 
+    /// <summary>Records that a participant has begun to use audio or video, and needs a server.</summary>
     public void Want(string user, string zone, TimeSpan now)
     {
         if (conference.Find(user) is not { Standing: PersonStanding.Here, Zone: null })
@@ -33,7 +49,7 @@ internal sealed class ParticipantServers(string name, Conference conference)
         _isUrgent = true;
     }
 
-    /// <summary>One of the two goes, and never the home server.</summary>
+    /// <summary>Excludes one of the two servers between which relays have failed, but never the home server.</summary>
     public void Fail(RelayFailed failed)
     {
         if (!conference.Uses(failed.Origin) || !conference.Uses(failed.Receiver))
@@ -41,64 +57,71 @@ internal sealed class ParticipantServers(string name, Conference conference)
         _isUrgent |= _failed.Add(failed.Receiver == conference.Media.Life ? failed.Origin : failed.Receiver);
     }
 
-    /// <summary>Returns what to tell the participants of a lost server at once. They reconnect also if they get the same one again.</summary>
-    public IReadOnlyList<ConferenceCommand> Leave(MediaLeaves leaves)
+    /// <summary>
+    /// Records that a server is lost or draining. For a lost server, returns the commands that unassign its
+    /// participants at once, so that they reconnect even if they get the same server again.
+    /// </summary>
+    public IReadOnlyList<ConferenceCommand> Leave(MediaLeaves eviction)
     {
-        if (!conference.Uses(leaves.Life))
+        if (!conference.Uses(eviction.Life))
             return [];
-        (leaves.IsLost ? _lost : _leaving).Add(leaves.Life);
+        (eviction.IsLost ? _lost : _leaving).Add(eviction.Life);
         _isUrgent = true;
-        return leaves.IsLost
-            ?
-            [
-                .. conference
-                    .People.All.Where(p => p.Server?.Life == leaves.Life)
-                    .Select(p => new ConferenceCommand.Assign(p.Name, p.Zone!, MediaPlace.None)),
-            ]
-            : [];
+        if (!eviction.IsLost)
+            return [];
+        var stranded = conference.People.All.Where(participant => participant.Server?.Life == eviction.Life);
+        return
+        [
+            .. stranded.Select(participant => new ConferenceCommand.Assign(
+                participant.Name,
+                participant.Zone!,
+                MediaPlace.None
+            )),
+        ];
     }
 
-    /// <summary>The call is over.</summary>
+    /// <summary>Forgets the failed servers, once the conference has released its media.</summary>
     public void Reset() => _failed.Clear();
 
-    /// <param name="now">The time.</param>
-    /// <param name="isThere">Whether a node incarnation is still a member.</param>
-    public AssignmentRequest? RequestIfDue(TimeSpan now, Func<long, bool> isThere)
+    /// <summary>Returns the request to send to placement now, or null if none is due.</summary>
+    /// <param name="now">The current monotonic time.</param>
+    /// <param name="isMember">Whether a node incarnation is still a member.</param>
+    public AssignmentRequest? RequestIfDue(TimeSpan now, Func<long, bool> isMember)
     {
-        var people = conference.People;
-        var since = now - _askedAt;
+        var participants = conference.People;
+        var elapsed = now - _requestedAt;
         var isDue =
             _isUrgent
-            || (
-                since >= s_afterLoss
-                && (people.NeedingServer > 0 || !isThere(conference.Media.Life) || !people.Servers.All(isThere))
-            )
-            || (since >= s_afterChange && people.MediaChanges != _askedAtChange)
-            || (since >= s_reviewEvery && (!_isSettled || _newcomers.Count > 0));
+            || (elapsed >= s_intervalAfterLoss && LacksServer())
+            || (elapsed >= s_intervalAfterChange && participants.MediaChanges != _changesAtLastRequest)
+            || (elapsed >= s_reviewEvery && (!_isSettled || _newcomers.Count > 0));
         if (!isDue)
             return null;
 
-        foreach (var (user, _) in _newcomers.Where(newcomer => now - newcomer.Value.Since >= s_newFor).ToList())
+        foreach (var (user, _) in _newcomers.Where(newcomer => now - newcomer.Value.Since >= s_newcomerPeriod).ToList())
             _newcomers.Remove(user);
-        var attendees = people
-            .All.Where(person => person.Standing == PersonStanding.Here)
-            .OrderBy(person => person.Since)
+        var attendees = participants
+            .All.Where(participant => participant.Standing == PersonStanding.Here)
+            .OrderBy(participant => participant.Since)
             .Select(AttendeeOf);
         var request = new AssignmentRequest(name, conference.Media.Life, [.. attendees.OfType<Attendee>()])
         {
-            Unusable = [.. _lost, .. _failed.Where(life => life != conference.Media.Life)],
+            Unusable = [.. _lost, .. _failed.Where(incarnationId => incarnationId != conference.Media.Life)],
             Leaving = [.. _leaving],
             IsPinned = conference.IsPinned,
         };
         _lost.Clear();
         _leaving.Clear();
-        _askedAt = now;
-        _askedAtChange = people.MediaChanges;
+        _requestedAt = now;
+        _changesAtLastRequest = participants.MediaChanges;
         _isUrgent = false;
         return request;
+
+        bool LacksServer() =>
+            participants.NeedingServer > 0 || !isMember(conference.Media.Life) || !participants.Servers.All(isMember);
     }
 
-    /// <summary>The commands that carry out an answer. Most of them change nothing.</summary>
+    /// <summary>Returns the commands that apply an assignment. Most of them change nothing.</summary>
     public IEnumerable<ConferenceCommand> Take(AssignmentRequest request, Assignment assignment)
     {
         _isSettled = assignment.IsSettled;
@@ -106,12 +129,12 @@ internal sealed class ParticipantServers(string name, Conference conference)
             return [new ConferenceCommand.Place(MediaPlace.None)];
         return
         [
-            .. request.People.Select(person => new ConferenceCommand.Assign(
-                person.Name,
-                person.Zone,
-                assignment.Servers.GetValueOrDefault(person.Name) is { } node
+            .. request.People.Select(participant => new ConferenceCommand.Assign(
+                participant.Name,
+                participant.Zone,
+                assignment.Servers.GetValueOrDefault(participant.Name) is { } node
                     ? new MediaPlace(node.Name, node.IncarnationId, "")
-                    : new MediaPlace("", 0, assignment.Rejections[person.Name])
+                    : new MediaPlace("", 0, assignment.Rejections[participant.Name])
             )),
             new ConferenceCommand.Assign(
                 "",
@@ -121,20 +144,22 @@ internal sealed class ParticipantServers(string name, Conference conference)
         ];
     }
 
-    /// <summary>Null for a participant who uses no audio or video.</summary>
-    private Attendee? AttendeeOf(Person person)
+    /// <summary>
+    /// Describes a participant for placement. Returns null if the participant uses no audio or video.
+    /// </summary>
+    private Attendee? AttendeeOf(Person participant)
     {
-        var isNew = _newcomers.TryGetValue(person.Name, out var newcomer);
-        if ((person.Zone ?? newcomer.Zone) is not { } zone)
+        var isNew = _newcomers.TryGetValue(participant.Name, out var newcomer);
+        if ((participant.Zone ?? newcomer.Zone) is not { } zone)
             return null;
         var plan = conference.Plan;
-        var isExpectedToSend = isNew && person.Sends == MediaKinds.None && Webinar.MaySend(plan, person);
+        var isExpectedToSend = isNew && participant.Sends == MediaKinds.None && Webinar.MaySend(plan, participant);
         var sending = isExpectedToSend
-            ? person with
+            ? participant with
             {
                 Sends = plan.Media & (MediaKinds.Audio | MediaKinds.Camera),
             }
-            : person;
-        return new Attendee(person.Name, zone, sending.UseIn(plan), person.Server?.Life ?? 0);
+            : participant;
+        return new Attendee(participant.Name, zone, sending.UseIn(plan), participant.Server?.Life ?? 0);
     }
 }

@@ -2,18 +2,25 @@ using ActorCluster.Media;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>What the participants of a room receive from other servers. A relay exists while at least one of them wants it. Thread-safe.</summary>
+/// <summary>
+/// Tracks which streams the participants of a media room want from other servers. A media relay exists while at least
+/// one participant wants its stream. Thread-safe.
+/// </summary>
+/// <remarks>A stream's <i>origin</i> is the node incarnation whose server its sender uses.</remarks>
 internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers peers)
 {
-    /// <summary>A subscription goes on without the streams of a server that takes longer. The client asks for them again.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(500);
+    /// <summary>
+    /// How long a subscription waits for an origin. It then continues without that origin's streams, and the client
+    /// requests them again.
+    /// </summary>
+    private static readonly TimeSpan s_originTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<Wish>> _wishes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<WantedStream>> _wantedByUser = new(StringComparer.Ordinal);
     private readonly Dictionary<long, RelayLink> _links = [];
     private bool _isClosed;
 
-    /// <summary>How many streams come from other servers.</summary>
+    /// <summary>The number of streams that come from other servers.</summary>
     public int Count
     {
         get
@@ -23,51 +30,52 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
         }
     }
 
-    /// <summary>Sets all that a participant receives, after the relays for it are there.</summary>
-    /// <param name="person">The receiver.</param>
-    /// <param name="origins">The server of each stream; 0 for this one.</param>
-    /// <param name="small">The senders of whose cameras the small picture is enough.</param>
+    /// <summary>Sets up the relays that a participant needs, and then replaces all of their subscriptions.</summary>
+    /// <param name="user">The receiving user.</param>
+    /// <param name="origins">The origin of each stream; 0 for this server.</param>
+    /// <param name="small">The senders whose cameras are wanted only as small pictures.</param>
     /// <exception cref="MediaException">As <see cref="IMediaServer.SubscribeAsync"/>.</exception>
     public async Task<MediaOffer> SubscribeAsync(
-        string person,
+        string user,
         IReadOnlyDictionary<MediaStream, long> origins,
         IReadOnlyList<string> small
     )
     {
         if (origins.Count > MediaStream.ReceivedMax)
             throw MediaStream.TooMany(origins.Count);
-        List<Wish> wishes =
+        List<WantedStream> wantedStreams =
         [
             .. origins
                 .Where(stream => stream.Value != 0)
-                .Select(stream => new Wish(
+                .Select(stream => new WantedStream(
                     stream.Value,
                     stream.Key,
                     stream.Key.Kind == MediaKind.Camera && small.Contains(stream.Key.Person)
                 )),
         ];
-        var rounds = Set(person, wishes);
-        await ((Task)Task.WhenAll(rounds.Values))
-            .WaitAsync(s_patience)
+        var reconciliations = SetWanted(user, wantedStreams);
+        await ((Task)Task.WhenAll(reconciliations.Values))
+            .WaitAsync(s_originTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        // Without a round, a relay may be that of a sender's former connection.
+        // Skip origins whose reconciliation has not succeeded: their relays may belong to a sender's previous
+        // connection.
         var current = origins.Where(stream =>
-            stream.Value == 0 || rounds.GetValueOrDefault(stream.Value) is { IsCompleted: true, Result: true }
+            stream.Value == 0 || reconciliations.GetValueOrDefault(stream.Value) is { IsCompleted: true, Result: true }
         );
-        return await server.SubscribeAsync(room, person, current.ToDictionary()).ConfigureAwait(false);
+        return await server.SubscribeAsync(room, user, current.ToDictionary()).ConfigureAwait(false);
     }
 
-    public void Forget(string person) => _ = Set(person, []);
+    public void Forget(string user) => _ = SetWanted(user, []);
 
-    /// <summary>Ends all relays. A subscription that is under way starts no new one.</summary>
+    /// <summary>Ends all relays. A subscription that is still running starts no new relay.</summary>
     public void Close()
     {
         lock (_lock)
         {
             _isClosed = true;
-            foreach (var person in _wishes.Keys.ToList())
-                Forget(person);
+            foreach (var user in _wantedByUser.Keys.ToList())
+                Forget(user);
         }
     }
 
@@ -77,51 +85,53 @@ internal sealed class RelayDemand(string room, IRelayServer server, IRelayPeers 
             _links.GetValueOrDefault(origin)?.AskForKeyFrame(source);
     }
 
-    /// <summary>Returns the next round of each origin of the new wishes.</summary>
-    private Dictionary<long, Task<bool>> Set(string person, List<Wish> wishes)
+    /// <summary>
+    /// Replaces the streams that a user wants. Returns, for each of their origins, the task of its next reconciliation.
+    /// </summary>
+    private Dictionary<long, Task<bool>> SetWanted(string user, List<WantedStream> wantedStreams)
     {
         lock (_lock)
         {
-            _wishes.Remove(person, out var former);
+            _wantedByUser.Remove(user, out var previous);
             if (_isClosed)
-                wishes = [];
-            if (wishes.Count > 0)
-                _wishes[person] = wishes;
-            foreach (var origin in (former ?? []).Select(wish => wish.Origin).Distinct())
+                wantedStreams = [];
+            if (wantedStreams.Count > 0)
+                _wantedByUser[user] = wantedStreams;
+            foreach (var origin in (previous ?? []).Select(wanted => wanted.Origin).Distinct())
                 _ = _links.GetValueOrDefault(origin)?.ReconcileAsync();
-            return wishes
-                .Select(wish => wish.Origin)
+            return wantedStreams
+                .Select(wanted => wanted.Origin)
                 .Distinct()
-                .ToDictionary(origin => origin, origin => LinkTo(origin).ReconcileAsync());
+                .ToDictionary(origin => origin, origin => GetOrStartLink(origin).ReconcileAsync());
         }
     }
 
-    private RelayLink LinkTo(long origin)
+    private RelayLink GetOrStartLink(long origin)
     {
         if (_links.TryGetValue(origin, out var known))
             return known;
         var link = _links[origin] = new RelayLink(room, origin, server, peers);
-        _ = Task.Run(() => link.RunAsync(() => WantedOf(origin), () => TryEnd(origin)));
+        _ = Task.Run(() => link.RunAsync(() => WantedFrom(origin), () => TryEnd(origin)));
         return link;
     }
 
-    private Dictionary<MediaStream, bool> WantedOf(long origin)
+    private Dictionary<MediaStream, bool> WantedFrom(long origin)
     {
         lock (_lock)
         {
-            return _wishes
-                .Values.SelectMany(wishes => wishes)
-                .Where(wish => wish.Origin == origin)
-                .GroupBy(wish => wish.Stream)
-                .ToDictionary(same => same.Key, same => same.All(wish => wish.IsSmall));
+            return _wantedByUser
+                .Values.SelectMany(wantedStreams => wantedStreams)
+                .Where(wanted => wanted.Origin == origin)
+                .GroupBy(wanted => wanted.Stream)
+                .ToDictionary(group => group.Key, group => group.All(wanted => wanted.IsSmall));
         }
     }
 
     private bool TryEnd(long origin)
     {
         lock (_lock)
-            return WantedOf(origin).Count == 0 && _links.Remove(origin);
+            return WantedFrom(origin).Count == 0 && _links.Remove(origin);
     }
 
-    private readonly record struct Wish(long Origin, MediaStream Stream, bool IsSmall);
+    private readonly record struct WantedStream(long Origin, MediaStream Stream, bool IsSmall);
 }

@@ -3,17 +3,25 @@ using ActorCluster.Media;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>Sends a room's streams to the servers that ask for them, for as long as they go on asking. Thread-safe.</summary>
+/// <summary>
+/// Relays a media room's streams to the servers that request them. Each receiving server holds a lease, which it renews
+/// by repeating its request. Thread-safe.
+/// </summary>
 internal sealed class RelayLeases(string room, IRelayServer server, TimeProvider time)
 {
-    /// <summary>A server that has crashed, or is behind a partition, cannot say that it wants nothing any more.</summary>
+    /// <summary>
+    /// The lifetime of a lease. A server that has crashed or is partitioned away cannot cancel its relays.
+    /// </summary>
     public static readonly TimeSpan Duration = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<long, long> _renewedAt = new();
 
-    /// <summary>Another server gets a stream, or got one a moment ago.</summary>
+    /// <summary>Whether any other server holds a lease.</summary>
     public bool HasReceivers => !_renewedAt.IsEmpty;
 
+    /// <summary>
+    /// Renews a server's lease, forwards the streams that it names, and returns the sources that it asks about.
+    /// </summary>
     /// <exception cref="MediaException">As <see cref="IRelayServer.ForwardAsync"/>.</exception>
     public async Task<RelayReply> RenewAsync(RelayCall call)
     {

@@ -3,8 +3,14 @@ using ActorCluster.Media;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>Keeps the relays from one other server into a room as they are wanted. Thread-safe.</summary>
-/// <remarks>Each origin has a loop of its own, so that one that does not answer delays no other.</remarks>
+/// <summary>
+/// Reconciles the media relays from one other server, the origin, with the streams that this server's participants
+/// want. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Each origin has its own loop, so that an origin that does not reply delays no other. One pass of the loop is a
+/// <i>round</i>.
+/// </remarks>
 internal sealed class RelayLink
 {
     /// <summary>The origin ends relays that are not renewed for <see cref="RelayLeases.Duration"/>.</summary>
@@ -30,7 +36,10 @@ internal sealed class RelayLink
 
     public int Count => _relays.Count;
 
-    /// <summary>Completes after a round that began after this call, with whether it succeeded.</summary>
+    /// <summary>
+    /// Triggers a round. The task completes after a round that began after this call, with whether that round
+    /// succeeded.
+    /// </summary>
     public Task<bool> ReconcileAsync()
     {
         lock (_lock)
@@ -47,7 +56,11 @@ internal sealed class RelayLink
         _wakeUps.Writer.TryWrite(true);
     }
 
-    /// <param name="wanted">The streams that somebody here receives, each with whether the small picture is enough for all.</param>
+    /// <summary>Runs rounds until the link has ended.</summary>
+    /// <param name="wanted">
+    /// Returns the streams that participants here receive, each with whether the small picture is enough for all of
+    /// them.
+    /// </param>
     /// <param name="tryEnd">Called when no relay is left. If it returns true, the link has ended.</param>
     public async Task RunAsync(Func<IReadOnlyDictionary<MediaStream, bool>> wanted, Func<bool> tryEnd)
     {
@@ -74,7 +87,7 @@ internal sealed class RelayLink
     {
         try
         {
-            return await RoundAsync(wanted, keyFrames).ConfigureAwait(false);
+            return await RunRoundAsync(wanted, keyFrames).ConfigureAwait(false);
         }
         catch (MediaException failure)
         {
@@ -86,13 +99,15 @@ internal sealed class RelayLink
         }
     }
 
-    /// <summary>A new relay takes two calls: the origin describes the stream, and is then told where to send it.</summary>
-    private async Task<bool> RoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
+    /// <summary>
+    /// A new relay takes two calls: the origin describes the stream, and is then told where to send it.
+    /// </summary>
+    private async Task<bool> RunRoundAsync(IReadOnlyDictionary<MediaStream, bool> wanted, List<string> keyFrames)
     {
         var call = new RelayCall(_room, _peers.Self, [.. wanted.Keys], TargetsFor(wanted), keyFrames);
         var reply = await AskAsync(call).ConfigureAwait(false);
         if (reply.Failure == MediaFailure.Unavailable && wanted.Count > 0)
-            return false; // The relays may well be flowing.
+            return false; // Keep the existing relays, which may still be flowing.
 
         var targets = await _server.ReceiveAsync(_room, _origin, reply.Sources).ConfigureAwait(false);
         _relays =

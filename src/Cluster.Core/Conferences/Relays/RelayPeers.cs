@@ -9,7 +9,7 @@ namespace ActorCluster.Conferences;
 /// <inheritdoc />
 internal sealed class RelayPeers(NodeState node, long self, Action<IEntityMessage> tell, ILogger log) : IRelayPeers
 {
-    private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(2);
 
     public long Self => self;
 
@@ -21,7 +21,7 @@ internal sealed class RelayPeers(NodeState node, long self, Action<IEntityMessag
         {
             return await MediaKeeperActor
                 .At(node.System!, address)
-                .Ask<RelayReply>(call, s_answerWithin)
+                .Ask<RelayReply>(call, s_replyTimeout)
                 .ConfigureAwait(false);
         }
         catch (AskTimeoutException)

@@ -3,7 +3,10 @@ using ActorCluster.Persistence;
 
 namespace ActorCluster.Conferences;
 
-/// <summary>The messages of relays, by <c>media.proto</c>.</summary>
+/// <summary>
+/// Serializes the messages of media relays as those of <c>media.proto</c>. A failure is sent as its number plus 1, so
+/// that 0 means success.
+/// </summary>
 internal static class RelayWire
 {
     public static IReadOnlyList<WireType> Types { get; } =
@@ -44,14 +47,14 @@ internal static class RelayWire
             Wanted = { call.Wanted.Select(MediaCallWire.ToWire) },
             Targets =
             {
-                call.Targets.Select(to => new Wire.RelayCall.Types.Target
+                call.Targets.Select(target => new Wire.RelayCall.Types.Target
                 {
-                    Source = to.Source,
-                    Address = to.Address,
-                    Port = to.Port,
-                    ProbePort = to.ProbePort,
-                    Ssrc = to.Ssrc,
-                    IsSmall = to.IsSmall,
+                    Source = target.Source,
+                    Address = target.Address,
+                    Port = target.Port,
+                    ProbePort = target.ProbePort,
+                    Ssrc = target.Ssrc,
+                    IsSmall = target.IsSmall,
                 }),
             },
             KeyFrames = { call.KeyFrames },
@@ -63,9 +66,15 @@ internal static class RelayWire
             wire.Receiver,
             [.. wire.Wanted.Select(MediaCallWire.From)],
             [
-                .. wire.Targets.Select(to => new RelayTarget(to.Source, to.Address, to.Port, to.ProbePort, to.Ssrc)
+                .. wire.Targets.Select(target => new RelayTarget(
+                    target.Source,
+                    target.Address,
+                    target.Port,
+                    target.ProbePort,
+                    target.Ssrc
+                )
                 {
-                    IsSmall = to.IsSmall,
+                    IsSmall = target.IsSmall,
                 }),
             ],
             [.. wire.KeyFrames]

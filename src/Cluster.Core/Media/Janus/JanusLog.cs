@@ -3,40 +3,45 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>Log lines of the media server, ids 1400 to 1449. None has a session description, a secret or a token.</summary>
+/// <summary>
+/// The media server's log messages, with ids 1400 to 1449. None contains a session description, a secret or a token.
+/// </summary>
+/// <remarks>An explicit <c>EventName</c> is part of the structured log output, and must not change.</remarks>
 internal static partial class JanusLog
 {
-    [LoggerMessage(1401, LogLevel.Information, "Janus serves, process {Process}")]
-    public static partial void Serves(this ILogger log, int process);
+    [LoggerMessage(1401, LogLevel.Information, "Janus is running as process {Process}", EventName = "Serves")]
+    public static partial void Running(this ILogger log, int process);
 
     [LoggerMessage(
         1402,
         LogLevel.Warning,
-        "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}"
+        "Janus is unavailable, and {Rooms} rooms were lost with it: {Reason} Next try in {Pause}",
+        EventName = "Away"
     )]
-    public static partial void Away(this ILogger log, int rooms, string reason, TimeSpan pause);
+    public static partial void Unavailable(this ILogger log, int rooms, string reason, TimeSpan pause);
 
-    [LoggerMessage(1403, LogLevel.Warning, "Janus is silent: {Reason}")]
-    public static partial void Silent(this ILogger log, string reason);
+    [LoggerMessage(1403, LogLevel.Warning, "Janus is not responding: {Reason}", EventName = "Silent")]
+    public static partial void NotResponding(this ILogger log, string reason);
 
-    [LoggerMessage(1404, LogLevel.Information, "Janus answers again")]
-    public static partial void Answers(this ILogger log);
+    [LoggerMessage(1404, LogLevel.Information, "Janus is responding again", EventName = "Answers")]
+    public static partial void RespondingAgain(this ILogger log);
 
-    [LoggerMessage(1405, LogLevel.Debug, "Janus sent {What}; passed over")]
-    public static partial void Nonsense(this ILogger log, string what);
+    [LoggerMessage(1405, LogLevel.Debug, "Janus sent {What}, which was ignored", EventName = "Nonsense")]
+    public static partial void IgnoredMessage(this ILogger log, string what);
 
-    [LoggerMessage(1406, LogLevel.Debug, "Janus: {Line}")]
-    public static partial void Says(this ILogger log, string line);
+    [LoggerMessage(1406, LogLevel.Debug, "Janus: {Line}", EventName = "Says")]
+    public static partial void ProcessOutput(this ILogger log, string line);
 
-    [LoggerMessage(1407, LogLevel.Error, "The listener of media room {Room} failed; it misses an event")]
+    [LoggerMessage(1407, LogLevel.Error, "The listener of media room {Room} failed, and has missed an event")]
     public static partial void ListenerFailed(this ILogger log, Exception cause, string room);
 
     [LoggerMessage(
         1408,
         LogLevel.Error,
-        "The loop that keeps Janus failed; this node carries no media until it starts again"
+        "The supervisor of Janus failed; this node carries no media until it is restarted",
+        EventName = "Failed"
     )]
-    public static partial void Failed(this ILogger log, Exception cause);
+    public static partial void SupervisorFailed(this ILogger log, Exception cause);
 
     [LoggerMessage(
         1409,
@@ -48,7 +53,8 @@ internal static partial class JanusLog
     [LoggerMessage(
         1410,
         LogLevel.Information,
-        "Janus has no rooms and is restarted, because it keeps the ports of ended relays open"
+        "Janus has no rooms and is restarted, because it keeps the ports of ended relays open",
+        EventName = "Renews"
     )]
-    public static partial void Renews(this ILogger log);
+    public static partial void RestartingToFreePorts(this ILogger log);
 }

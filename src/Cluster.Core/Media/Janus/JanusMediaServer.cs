@@ -3,33 +3,34 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>Janus beside this node. Finds the room that a call is for and gives each call its deadline.</summary>
+/// <summary>
+/// Implements <see cref="IMediaServer"/> with a Janus WebRTC server on this node's machine. It routes each call to its
+/// room and applies the time limit.
+/// </summary>
 internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDisposable
 {
-    private const string Off =
+    private const string DisabledMessage =
         "This node carries no media. Set Cluster:Media:Janus to the program of Janus, for example janus.";
 
     private readonly JanusRooms _rooms = new();
-    private readonly JanusKeeper? _keeper;
+    private readonly JanusKeeper? _supervisor;
     private readonly RelayPorts? _ports;
     private readonly ILogger _log;
-    private readonly bool _takesLoopback;
+    private readonly bool _allowsLoopback;
 
-    /// <param name="options">Settings of this node.</param>
+    /// <param name="options">This node's media settings.</param>
     /// <param name="data">The node's data folder.</param>
-    /// <param name="log">Where to say how Janus is.</param>
-    /// <param name="times">When it counts as silent.</param>
+    /// <param name="log">Receives changes of Janus's health.</param>
+    /// <param name="times">The timeouts for supervising Janus; null for the defaults.</param>
     public JanusMediaServer(MediaOptions options, string data, ILogger log, JanusTimes? times = null)
     {
-        (_log, _takesLoopback) = (
-            log,
-            IPAddress.TryParse(options.PublicAddress, out var own) && IPAddress.IsLoopback(own)
-        );
+        _log = log;
+        _allowsLoopback = IPAddress.TryParse(options.PublicAddress, out var address) && IPAddress.IsLoopback(address);
         if (!options.IsOn)
             return;
         if (options.RelayAddress.Length > 0)
             _ports = new RelayPorts(options, log);
-        _keeper = new JanusKeeper(
+        _supervisor = new JanusKeeper(
             stop => JanusLife.BeginAsync(options, data, log, stop),
             _rooms,
             _ports,
@@ -38,8 +39,8 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         );
     }
 
-    /// <summary>The settings give this node a Janus.</summary>
-    public bool IsOn => _keeper is not null;
+    /// <summary>Whether the settings give this node a Janus.</summary>
+    public bool IsOn => _supervisor is not null;
 
     public bool HasRelays => _ports?.Endpoint is not null;
 
@@ -48,19 +49,19 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         get
         {
             var rooms = _rooms.All;
-            var connections = rooms.Sum(r => r.Connections);
+            var connections = rooms.Sum(room => room.Connections);
             return new(
-                _keeper is null ? Off : _keeper.Trouble,
+                _supervisor is null ? DisabledMessage : _supervisor.Trouble,
                 rooms.Count,
                 connections,
-                MediaLoad.Of(connections, rooms.SelectMany(r => r.People.Forwarded())),
+                MediaLoad.Of(connections, rooms.SelectMany(room => room.People.Forwarded())),
                 MediaLoad.PerCore * Environment.ProcessorCount
             );
         }
     }
 
-    /// <summary>The process of Janus; 0 while there is none of our own.</summary>
-    public int Process => _keeper?.Life?.Process ?? 0;
+    /// <summary>The process id of Janus; 0 while no Janus that this node started is running.</summary>
+    public int Process => _supervisor?.Life?.Process ?? 0;
 
     public Task OpenRoomAsync(
         string room,
@@ -82,23 +83,31 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
                         MediaFailure.Refused,
                         $"VideoKbitMax is {options.VideoKbitMax}; give 64 to 20,000."
                     );
+
+                // A room that was still ending is removed, and the next pass opens a new one.
                 while (true)
                 {
-                    var life = _keeper?.Life
+                    var janus = _supervisor?.Life
                         ?? throw new MediaException(
                             MediaFailure.Unavailable,
                             Status.Trouble ?? "Janus has just started. Ask again."
                         );
-                    var open = _rooms.GetOrAdd(room, name => new JanusRoom(name, life, _takesLoopback, _ports, _log));
+                    var janusRoom = _rooms.GetOrAdd(room, name => new JanusRoom(
+                        name,
+                        janus,
+                        _allowsLoopback,
+                        _ports,
+                        _log
+                    ));
                     try
                     {
-                        if (await open.OpenAsync(options, listener, stop).ConfigureAwait(false))
+                        if (await janusRoom.OpenAsync(options, listener, stop).ConfigureAwait(false))
                             return;
                     }
                     finally
                     {
-                        if (open.IsOver)
-                            _rooms.Remove(room, open);
+                        if (janusRoom.IsOver)
+                            _rooms.Remove(room, janusRoom);
                     }
                 }
             },
@@ -109,10 +118,10 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         CallAsync(
             async stop =>
             {
-                if (_rooms.Find(room) is not { } open)
+                if (_rooms.Find(room) is not { } janusRoom)
                     return;
-                await open.EndAsync(stop).ConfigureAwait(false);
-                _rooms.Remove(room, open);
+                await janusRoom.EndAsync(stop).ConfigureAwait(false);
+                _rooms.Remove(room, janusRoom);
             },
             cancel
         );
@@ -123,7 +132,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         string offer,
         IReadOnlyList<MediaKind> kinds,
         CancellationToken cancel = default
-    ) => CallAsync(stop => Find(room, person).Sender.PublishAsync(offer, kinds, stop), cancel);
+    ) => CallAsync(stop => GetParticipant(room, person).Sender.PublishAsync(offer, kinds, stop), cancel);
 
     public Task<MediaOffer> SubscribeAsync(
         string room,
@@ -133,7 +142,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
     ) =>
         CallAsync(
             stop =>
-                Find(room, person)
+                GetParticipant(room, person)
                     .Receiver.SubscribeAsync(streams.Distinct().ToDictionary(stream => stream, _ => 0L), stop),
             cancel
         );
@@ -142,7 +151,7 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         string room,
         string person,
         IReadOnlyDictionary<MediaStream, long> origins
-    ) => CallAsync(stop => Find(room, person).Receiver.SubscribeAsync(origins, stop), CancellationToken.None);
+    ) => CallAsync(stop => GetParticipant(room, person).Receiver.SubscribeAsync(origins, stop), CancellationToken.None);
 
     public IReadOnlyList<RelaySource> SourcesIn(string room) =>
         [.. _rooms[room].Outgoing.Sources().Select(sent => sent.Source)];
@@ -164,10 +173,10 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         string person,
         IReadOnlyCollection<string> senders,
         CancellationToken cancel = default
-    ) => CallAsync(stop => Find(room, person).Receiver.ChooseSmallAsync(senders, stop), cancel);
+    ) => CallAsync(stop => GetParticipant(room, person).Receiver.ChooseSmallAsync(senders, stop), cancel);
 
     public Task AnswerAsync(string room, string person, string answer, CancellationToken cancel = default) =>
-        CallAsync(stop => Find(room, person).Receiver.AnswerAsync(answer, stop), cancel);
+        CallAsync(stop => GetParticipant(room, person).Receiver.AnswerAsync(answer, stop), cancel);
 
     public Task AddCandidatesAsync(
         string room,
@@ -175,13 +184,13 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
         MediaWay way,
         IReadOnlyList<string> candidates,
         CancellationToken cancel = default
-    ) => CallAsync(stop => Find(room, person)[way].AddAsync(candidates, stop), cancel);
+    ) => CallAsync(stop => GetParticipant(room, person)[way].AddAsync(candidates, stop), cancel);
 
     public Task MuteAsync(string room, MediaStream stream, bool isMuted, CancellationToken cancel = default) =>
         CallAsync(stop => _rooms[room].MuteAsync(stream, isMuted, stop), cancel);
 
     public Task StopAsync(string room, string person, CancellationToken cancel = default) =>
-        CallAsync(stop => Find(room, person).Sender.StopAsync(stop), cancel);
+        CallAsync(stop => GetParticipant(room, person).Sender.StopAsync(stop), cancel);
 
     public Task RemoveAsync(string room, string person, CancellationToken cancel = default) =>
         CallAsync(
@@ -197,12 +206,12 @@ internal sealed class JanusMediaServer : IMediaServer, IRelayServer, IAsyncDispo
 
     public async ValueTask DisposeAsync()
     {
-        if (_keeper is not null)
-            await _keeper.DisposeAsync().ConfigureAwait(false);
+        if (_supervisor is not null)
+            await _supervisor.DisposeAsync().ConfigureAwait(false);
         _ports?.Dispose();
     }
 
-    private JanusPerson Find(string room, string person)
+    private JanusPerson GetParticipant(string room, string person)
     {
         MediaNames.Check(room, person);
         return _rooms[room].People[person];

@@ -1,14 +1,21 @@
 namespace ActorCluster.Media.Janus;
 
-/// <summary>How long Janus may be silent. Tests shorten what they would wait for.</summary>
+/// <summary>The timeouts for supervising Janus. Tests shorten them.</summary>
 internal sealed record JanusTimes
 {
-    /// <summary>One that gives no answer for so long cannot be used. It is asked twice a second, so that is known within 3 s of its last answer.</summary>
+    /// <summary>
+    /// Janus is unhealthy if a health check takes longer. It is checked twice a second, so that is known within 3 s of
+    /// its last reply.
+    /// </summary>
     public TimeSpan AnswerMax { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>One that is silent for so long is killed: it hardly ever comes back, and browsers have given up by then.</summary>
+    /// <summary>
+    /// Janus is killed if it has not replied for this long. It rarely recovers, and browsers have given up by then.
+    /// </summary>
     public TimeSpan SilenceMax { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>One that keeps relay ports open is restarted when it has had no room for so long.</summary>
+    /// <summary>
+    /// A Janus that keeps the ports of ended relays open is restarted when it has had no room for this long.
+    /// </summary>
     public TimeSpan IdleBeforeRestart { get; init; } = TimeSpan.FromSeconds(5);
 }

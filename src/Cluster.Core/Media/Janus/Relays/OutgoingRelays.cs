@@ -3,29 +3,31 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>The streams that a room sends to other servers. Thread-safe.</summary>
-internal sealed class OutgoingRelays(JanusRoom room, JanusLife life, RelayPorts? ports)
+/// <summary>The media relays that a room sends to other servers. Thread-safe.</summary>
+internal sealed class OutgoingRelays(JanusRoom room, JanusLife janus, RelayPorts? ports)
 {
     private const int SimulcastSizes = 3;
 
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _gate = new(1, 1);
     private readonly Dictionary<long, IReadOnlyList<RelayTarget>> _targets = [];
 
-    /// <summary>What Janus was last found to forward; null if that is not known.</summary>
+    /// <summary>The relays that Janus was last confirmed to forward; null if unknown.</summary>
     private HashSet<Forwarding>? _confirmed = [];
 
-    /// <summary>Tells this room's sources from those of an earlier room of the same name.</summary>
+    /// <summary>Distinguishes this room's source ids from those of an earlier room with the same name.</summary>
     private readonly long _generation = Random.Shared.NextInt64(1L << 40);
 
-    /// <summary>A sender with a new connection is left out until that one flows.</summary>
+    /// <summary>
+    /// Returns the streams that can be relayed. A sender with a new connection is left out until media flow over it.
+    /// </summary>
     public IEnumerable<(RelaySource Source, FeedStream At)> Sources()
     {
         foreach (var (stream, at) in room.Feeds.Streams)
         {
             if (room.People.Find(stream.Person)?.Sender is not { } sender || sender.Feed != at.Feed)
                 continue;
-            var id =
-                $"{_generation:x}{at.Feed[at.Feed.LastIndexOf('#')..]}/{at.Mid.GetHashCode(StringComparison.Ordinal):x}";
+            var connectionNumber = at.Feed[at.Feed.LastIndexOf('#')..];
+            var id = $"{_generation:x}{connectionNumber}/{at.Mid.GetHashCode(StringComparison.Ordinal):x}";
             yield return (new RelaySource(stream, id, sender.FormatOf(stream.Kind)), at);
         }
     }
@@ -33,14 +35,14 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife life, RelayPorts?
     /// <inheritdoc cref="IRelayServer.ForwardAsync" />
     public async Task ForwardAsync(long receiver, IReadOnlyList<RelayTarget> targets, CancellationToken cancel)
     {
-        var probed = targets is [var first, ..]
+        var probeEndpoint = targets is [var first, ..]
             ? new IPEndPoint(IPAddress.Parse(first.Address), first.ProbePort)
             : null;
-        var isCut = probed is not null && ports?.Endpoint?.Reaches(probed) != true;
-        await _turn.WaitAsync(cancel).ConfigureAwait(false);
+        var isUnreachable = probeEndpoint is not null && ports?.Endpoint?.Reaches(probeEndpoint) != true;
+        await _gate.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            if (targets.Count == 0 || isCut)
+            if (targets.Count == 0 || isUnreachable)
                 _targets.Remove(receiver);
             else
                 _targets[receiver] = targets;
@@ -48,13 +50,13 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife life, RelayPorts?
         }
         finally
         {
-            _turn.Release();
+            _gate.Release();
         }
 
-        if (isCut)
+        if (isUnreachable)
             throw new MediaException(
                 MediaFailure.Refused,
-                $"UDP does not reach {probed}. Open Cluster:Media:RelayPorts between the nodes."
+                $"UDP does not reach {probeEndpoint}. Open Cluster:Media:RelayPorts between the nodes."
             );
     }
 
@@ -67,7 +69,10 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife life, RelayPorts?
         }
     }
 
-    /// <summary>Starts first and then stops, because more sizes come only together with a second forwarder of the small one.</summary>
+    /// <summary>
+    /// Makes Janus's forwarders match the wanted relays. It starts the missing ones before it stops the surplus ones,
+    /// because the larger sizes can be added only together with a second forwarder of the small size.
+    /// </summary>
     private async Task ReconcileAsync(CancellationToken cancel)
     {
         var wanted = Sources()
@@ -100,41 +105,41 @@ internal sealed class OutgoingRelays(JanusRoom room, JanusLife life, RelayPorts?
             _confirmed = wanted;
     }
 
-    /// <summary>A sender may have left meanwhile, and their forwarders with them.</summary>
+    /// <summary>
+    /// Sends a request, and ignores that its feed is gone: a sender may have left, and their forwarders with them.
+    /// </summary>
     private async Task AskAsync(JsonObject request, CancellationToken cancel)
     {
-        var answer = await life.AdministerAsync(request, cancel).ConfigureAwait(false);
-        if (answer.Error != JanusErrors.NoSuchFeed)
-            answer.OrThrow();
+        var reply = await janus.AdministerAsync(request, cancel).ConfigureAwait(false);
+        if (reply.Error != JanusErrors.NoSuchFeed)
+            reply.OrThrow();
     }
 
     private async Task<List<(Forwarder Forwarder, long Id)>> ListAsync(CancellationToken cancel)
     {
-        var listed = (await life.AdministerAsync(room.Plugin.ListForwarders(), cancel).ConfigureAwait(false)).OrThrow();
-        return
-        [
-            .. listed
-                .Data.Items("publishers")
-                .SelectMany(sender =>
-                    sender
-                        .Items("forwarders")
-                        .Select(one =>
-                            (
-                                new Forwarder(
-                                    sender.Text("publisher_id") ?? "",
-                                    one.Text("host") ?? "",
-                                    one.Number("port"),
-                                    one.Number("ssrc")
-                                ),
-                                one.Number("stream_id")
-                            )
-                        )
-                ),
-        ];
+        var listed = (
+            await janus.AdministerAsync(room.Plugin.ListForwarders(), cancel).ConfigureAwait(false)
+        ).OrThrow();
+        List<(Forwarder Forwarder, long Id)> forwarders = [];
+        foreach (var publisher in listed.Data.Items("publishers"))
+        {
+            foreach (var item in publisher.Items("forwarders"))
+            {
+                var forwarder = new Forwarder(
+                    publisher.Text("publisher_id") ?? "",
+                    item.Text("host") ?? "",
+                    item.Number("port"),
+                    item.Number("ssrc")
+                );
+                forwarders.Add((forwarder, item.Number("stream_id")));
+            }
+        }
+
+        return forwarders;
     }
 }
 
-/// <summary>A relay as the origin sends it, in one or more sizes.</summary>
+/// <summary>A media relay as its origin sends it, in one or more simulcast sizes.</summary>
 internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Sizes)
 {
     public IEnumerable<Forwarder> Forwarders =>
@@ -143,5 +148,5 @@ internal sealed record Forwarding(FeedStream Source, RelayTarget Target, int Siz
             .Select(size => new Forwarder(Source.Feed, Target.Address, Target.Port, Target.Ssrc + size));
 }
 
-/// <summary>One size of a relay, as Janus lists it.</summary>
+/// <summary>One size of a media relay: an RTP forwarder, as Janus lists it.</summary>
 internal readonly record struct Forwarder(string Feed, string Address, long Port, long Ssrc);

@@ -7,22 +7,26 @@ namespace ActorCluster.Media.Janus;
 
 /// <summary>This node's own UDP socket at the first relay port. Thread-safe.</summary>
 /// <remarks>
-/// Janus does not say whether a relay's packets arrive, so nodes probe the path here. The socket also takes Janus's requests for key
-/// frames, which Janus can send to only one address for each remote publisher, whatever the origins of its streams.
+/// Janus does not report whether a relay's packets arrive, so nodes probe the network path through this socket. It also
+/// receives Janus's requests for key frames, which Janus can send to only one address for each remote publisher,
+/// whatever the origins of its streams.
 /// </remarks>
 internal sealed class RelayEndpoint : IDisposable
 {
-    /// <summary>So many rounds of probes, over at least so long, must be lost. A pause of this process loses none.</summary>
+    /// <summary>
+    /// A path is down once this many rounds of probes are lost, over at least <see cref="s_silenceMax"/>. Counting
+    /// rounds keeps a pause of this process from looking like a loss.
+    /// </summary>
     private const int LostRoundsMax = 3;
     private const int ProbesPerRound = 3;
-    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5),
-        s_roundEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(2.5);
+    private static readonly TimeSpan s_roundEvery = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A path that was not probed for so long is judged from the start.</summary>
+    /// <summary>The history of a path is discarded when it has not been probed for this long.</summary>
     private static readonly TimeSpan s_forgottenAfter = TimeSpan.FromSeconds(10);
 
-    private static readonly byte[] s_probe = [.. "actorcluster?"u8],
-        s_echo = [.. "actorcluster!"u8];
+    private static readonly byte[] s_probe = [.. "actorcluster?"u8];
+    private static readonly byte[] s_echo = [.. "actorcluster!"u8];
 
     /// <summary>An RTP header without content, from which Janus learns where to send RTCP.</summary>
     private static readonly byte[] s_emptyRtp = [0x80, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0];
@@ -43,7 +47,7 @@ internal sealed class RelayEndpoint : IDisposable
 
     public IPEndPoint Own { get; }
 
-    /// <exception cref="SocketException">As for the constructor.</exception>
+    /// <exception cref="SocketException">The address is not this machine's, or the port is in use.</exception>
     public static Socket Bind(IPEndPoint own)
     {
         var socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
@@ -59,7 +63,10 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
-    /// <summary>Probes the path to another node. False once it has not answered for some seconds in which this was called.</summary>
+    /// <summary>
+    /// Probes the path to another node. Returns false once the node has not echoed the probes for some seconds, during
+    /// which this method was being called.
+    /// </summary>
     public bool Reaches(IPEndPoint other)
     {
         var now = _time.GetElapsedTime(0);
@@ -78,7 +85,10 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
-    /// <summary>Has a remote publisher of this node's Janus send its requests for key frames here. They name a stream by its SSRC.</summary>
+    /// <summary>
+    /// Makes a remote publisher of this node's Janus send its key frame requests here. The callback receives the
+    /// stream's SSRC.
+    /// </summary>
     public void Listen(int rtcpPort, Action<uint> keyFrameWanted)
     {
         _keyFrameListeners[rtcpPort] = keyFrameWanted;
@@ -89,8 +99,10 @@ internal sealed class RelayEndpoint : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    /// <summary>The SSRC of an RTCP picture loss indication (RFC 4585, 6.3.1); null for any other packet.</summary>
-    private static uint? LostPictureOf(ReadOnlySpan<byte> packet) =>
+    /// <summary>
+    /// Returns the SSRC of an RTCP picture loss indication (RFC 4585, 6.3.1), or null for any other packet.
+    /// </summary>
+    private static uint? ReadPictureLossSsrc(ReadOnlySpan<byte> packet) =>
         packet is [0x81, 206, ..] && packet.Length >= 12 ? BinaryPrimitives.ReadUInt32BigEndian(packet[8..]) : null;
 
     private void Send(byte[] packet, EndPoint to)
@@ -101,7 +113,7 @@ internal sealed class RelayEndpoint : IDisposable
         }
         catch (Exception cause) when (cause is SocketException or ObjectDisposedException)
         {
-            // The same as a lost packet.
+            // A failed send is treated like a lost packet.
         }
     }
 
@@ -113,11 +125,11 @@ internal sealed class RelayEndpoint : IDisposable
             try
             {
                 var received = await _socket.ReceiveFromAsync(buffer, Own).ConfigureAwait(false);
-                Hear(buffer.AsSpan(0, received.ReceivedBytes), (IPEndPoint)received.RemoteEndPoint);
+                OnPacket(buffer.AsSpan(0, received.ReceivedBytes), (IPEndPoint)received.RemoteEndPoint);
             }
             catch (SocketException)
             {
-                // An ICMP error for an earlier packet, or the socket closes.
+                // This is an ICMP error for an earlier packet, or the socket is closing.
             }
             catch (ObjectDisposedException)
             {
@@ -126,7 +138,7 @@ internal sealed class RelayEndpoint : IDisposable
         }
     }
 
-    private void Hear(ReadOnlySpan<byte> packet, IPEndPoint from)
+    private void OnPacket(ReadOnlySpan<byte> packet, IPEndPoint from)
     {
         if (packet.SequenceEqual(s_probe))
         {
@@ -140,7 +152,7 @@ internal sealed class RelayEndpoint : IDisposable
                     _paths[from] = path with { LostRounds = 0 };
             }
         }
-        else if (from.Address.Equals(Own.Address) && LostPictureOf(packet) is { } ssrc)
+        else if (from.Address.Equals(Own.Address) && ReadPictureLossSsrc(packet) is { } ssrc)
         {
             _keyFrameListeners.GetValueOrDefault(from.Port)?.Invoke(ssrc);
         }

@@ -4,8 +4,14 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>The UDP ports of <see cref="MediaOptions.RelayPorts"/>: the node's own, then pairs for remote publishers. Thread-safe.</summary>
-/// <remarks>Janus before 1.3.2 keeps a remote publisher's ports open until it exits, so the kernel is asked which are free.</remarks>
+/// <summary>
+/// Allocates the UDP ports of <see cref="MediaOptions.RelayPorts"/>: the first for the node, and then pairs for remote
+/// publishers. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Janus before 1.3.2 keeps a remote publisher's ports open until it exits, so a port counts as free only if it can be
+/// bound.
+/// </remarks>
 internal sealed class RelayPorts : IDisposable
 {
     private readonly Lock _lock = new();
@@ -18,7 +24,7 @@ internal sealed class RelayPorts : IDisposable
     private RelayEndpoint? _endpoint;
     private bool _hasFailed;
     private bool _isDisposed;
-    private int _next;
+    private int _nextPair;
 
     public RelayPorts(MediaOptions options, ILogger log)
     {
@@ -31,7 +37,10 @@ internal sealed class RelayPorts : IDisposable
 
     public IPAddress Address { get; }
 
-    /// <summary>Null while the address cannot be bound. That of a VPN may come up later than the node.</summary>
+    /// <summary>
+    /// The node's own socket; null while the address cannot be bound. Each read retries, because a VPN's address may
+    /// come up later than the node.
+    /// </summary>
     public RelayEndpoint? Endpoint
     {
         get
@@ -41,7 +50,7 @@ internal sealed class RelayPorts : IDisposable
         }
     }
 
-    /// <summary>A port that was handed out is still open.</summary>
+    /// <summary>Whether any allocated port is still open.</summary>
     public bool HasOpenPorts
     {
         get
@@ -54,16 +63,19 @@ internal sealed class RelayPorts : IDisposable
         }
     }
 
-    /// <summary>The first of two free ports. Pairs are used in turn, so that late packets of an ended relay reach no other conference.</summary>
-    /// <exception cref="MediaException">There are none.</exception>
+    /// <summary>
+    /// Allocates two adjacent free ports and returns the first. Pairs are used round-robin, so that late packets of an
+    /// ended relay do not reach another conference.
+    /// </summary>
+    /// <exception cref="MediaException">No pair is free.</exception>
     public int Take()
     {
         lock (_lock)
         {
             for (var i = 0; i < _pairs; i++)
             {
-                var port = _first + 1 + (2 * _next);
-                _next = (_next + 1) % _pairs;
+                var port = _first + 1 + (2 * _nextPair);
+                _nextPair = (_nextPair + 1) % _pairs;
                 if (!IsFree(port) || !IsFree(port + 1))
                     continue;
                 _used.Add(port);
@@ -73,7 +85,9 @@ internal sealed class RelayPorts : IDisposable
         throw new MediaException(MediaFailure.Full, "No port of Cluster:Media:RelayPorts is free; widen the range.");
     }
 
-    /// <summary>Janus has exited. A port that is open now belongs to another program.</summary>
+    /// <summary>
+    /// Forgets all allocations after Janus has exited. A port that is still open belongs to another program.
+    /// </summary>
     public void Forget()
     {
         lock (_lock)

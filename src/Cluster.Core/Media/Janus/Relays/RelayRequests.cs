@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>What the VideoRoom plugin is asked for relays.</summary>
+/// <summary>Builds the requests to Janus's VideoRoom plugin that set up media relays.</summary>
 /// <remarks>
-/// The origin uses RTP forwarders in place of <c>publish_remotely</c>, which would send all streams and sizes of a sender as soon as
-/// somebody wants their voice.
+/// The origin uses RTP forwarders instead of <c>publish_remotely</c>, which would send all streams and sizes of a
+/// sender even if only their audio is wanted.
 /// </remarks>
 internal static class RelayRequests
 {
@@ -71,7 +71,7 @@ internal static class RelayRequests
             room.Administer("stop_rtp_forward", new() { ["publisher_id"] = feed, ["stream_id"] = id });
     }
 
-    /// <summary>A room has Janus's default codecs, Opus and VP8.</summary>
+    /// <summary>Describes relayed streams to Janus. Rooms use Janus's default codecs, Opus and VP8.</summary>
     private static JsonArray Describe(
         RemotePublisher publisher,
         IEnumerable<(int Index, RelaySource Source)> streams
@@ -79,13 +79,13 @@ internal static class RelayRequests
         new([
             .. streams.Select(stream =>
             {
-                var (index, (what, _, format)) = stream;
-                var isAudio = what.Kind == MediaKind.Audio;
+                var (index, (mediaStream, _, format)) = stream;
+                var isAudio = mediaStream.Kind == MediaKind.Audio;
                 return new JsonObject
                 {
                     ["mindex"] = index,
                     ["mid"] = publisher.StreamAt(index).Mid,
-                    ["description"] = RemotePublisher.Describe(what),
+                    ["description"] = RemotePublisher.Describe(mediaStream),
                     ["type"] = isAudio ? "audio" : "video",
                     ["codec"] = isAudio ? "opus" : "vp8",
                     ["fec"] = isAudio,

@@ -2,21 +2,28 @@ using System.Globalization;
 
 namespace ActorCluster.Media.Janus;
 
-/// <summary>A stand-in for senders on other servers: Janus reads packets at its port, and offers them as this publisher's streams.</summary>
+/// <summary>
+/// A Janus publisher that represents senders on other servers. Janus reads RTP packets at its port, and offers them as
+/// this publisher's streams.
+/// </summary>
 /// <remarks>
-/// Each relay gets a stream of its own, which is never reused. Janus derives the SSRC from the stream's index, and renumbers the
-/// packets for a subscriber only when the SSRC changes. With the same SSRC for two senders, the browser would drop the second's.
+/// Each relay gets its own stream, which is never reused. Janus derives the SSRC from the stream's index, and renumbers
+/// the packets for a subscriber only when the SSRC changes. If two senders used the same SSRC in turn, the browser
+/// would drop the second sender's packets.
 /// </remarks>
-/// <param name="Port">For RTP; the next one is for RTCP.</param>
+/// <param name="Port">The RTP port. The next port is for RTCP.</param>
 internal sealed record RemotePublisher(int Port)
 {
-    /// <summary>Janus cannot remove a stream, and sends the whole list to every sender when one is added.</summary>
+    /// <summary>
+    /// The streams are limited because Janus cannot remove one, and sends the whole list to every sender when one is
+    /// added.
+    /// </summary>
     public const int StreamsMax = 200;
 
-    /// <summary>No feed of a participant begins so and lacks a second <c>#</c>.</summary>
+    /// <summary>A participant's feed name can begin with this prefix too, but then has a second <c>#</c>.</summary>
     private const string Prefix = "#relay";
-    private const uint FirstSsrc = 1_000,
-        SsrcStep = 10;
+    private const uint FirstSsrc = 1_000;
+    private const uint SsrcStep = 10;
 
     public string Feed => string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Port}");
 
@@ -27,12 +34,15 @@ internal sealed record RemotePublisher(int Port)
 
     public static uint SsrcOf(int index) => FirstSsrc + (SsrcStep * (uint)index);
 
-    /// <summary>Janus repeats the description in each subscription.</summary>
+    /// <summary>
+    /// Returns the description that identifies a relayed stream. Janus repeats it in each subscription, where
+    /// <see cref="StreamOf"/> parses it.
+    /// </summary>
     public static string Describe(MediaStream stream) => $"{stream.Kind} {stream.Person}";
 
     public static MediaStream? StreamOf(string? description) =>
-        description?.Split(' ', 2) is [var name, var person] && RoomFeeds.TryReadKind(name, out var kind)
-            ? new MediaStream(person, kind)
+        description?.Split(' ', 2) is [var name, var user] && RoomFeeds.TryReadKind(name, out var kind)
+            ? new MediaStream(user, kind)
             : null;
 
     public FeedStream StreamAt(int index) => new(Feed, index.ToString(CultureInfo.InvariantCulture));

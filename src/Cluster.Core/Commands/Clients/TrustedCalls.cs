@@ -1,0 +1,140 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Entities;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>
+/// The in-process transport: dispatches the application's own calls, and turns rejections into replies or exceptions.
+/// Thread-safe.
+/// </summary>
+internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = null, GuestLinks? guestLinks = null)
+{
+    private readonly CommandDispatcher _dispatcher = new(host) { Filters = filters, GuestLinks = guestLinks };
+    private readonly CommandIds _ids = new();
+
+    /// <summary>Returns the key of a chat room for the name that the application uses.</summary>
+    /// <exception cref="ArgumentException">No room can have that name.</exception>
+    public string KeyOf(string room) =>
+        room is not null && host.FormerNames.TryGetValue(room, out var key) ? key : ChatNames.Room(room!);
+
+    /// <summary>Sends a command to a room and returns the room's reply, which may be a rejection.</summary>
+    /// <param name="room">The room's key.</param>
+    /// <param name="command">The command.</param>
+    /// <param name="once">An idempotency key, which another process may use too; null for none.</param>
+    /// <param name="cancel">Stops the wait; the command may still take effect.</param>
+    /// <exception cref="ArgumentException">The command is invalid. This is thrown synchronously.</exception>
+    /// <exception cref="ChatRoomException">No reply arrived.</exception>
+    public Task<RoomReply> CommandAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
+    {
+        var request = new RoomRequest(
+            room,
+            command,
+            once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next()
+        );
+        return ExecuteAsync(ThrowIfInvalid(new Caller(command.User), request), request, reusesId: once is null, cancel);
+    }
+
+    /// <summary>
+    /// Sends a request that is safe to retry. Pass false for <paramref name="isQuestion"/> if it changes state, so that
+    /// a failure reports that it may have taken effect.
+    /// </summary>
+    /// <exception cref="ArgumentException">The request is invalid. This is thrown synchronously.</exception>
+    /// <exception cref="ChatRoomException">The request was rejected, or no reply arrived.</exception>
+    public Task<T> SendAsync<T>(string user, Request<T> request, CancellationToken cancel, bool isQuestion = true) =>
+        DispatchAsync(ThrowIfInvalid(new Caller(user), request), request, isQuestion, cancel);
+
+    /// <summary>
+    /// Sends a query whose result is limited to what the user may read. Returns null if the user is not a member of the
+    /// room.
+    /// </summary>
+    public async Task<T?> ReadAsUserAsync<T>(string user, Request<T> request, CancellationToken cancel)
+        where T : class
+    {
+        var caller = ThrowIfInvalid(new Caller(user) { ReadsAsUser = true }, request);
+        var result = await RoomCalls
+            .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion: true, cancel)
+            .ConfigureAwait(false);
+        return result.Rejection?.Code == nameof(RoomRefusal.NotInRoom) ? null : ValueOrThrow(result);
+    }
+
+    /// <summary>Sends a query, and returns a rejection instead of throwing it.</summary>
+    public Task<Result<T>> TrySendAsync<T>(string user, Request<T> request, CancellationToken cancel) =>
+        RoomCalls.Told(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuestion: true, cancel);
+
+    private static Caller ThrowIfInvalid(Caller caller, Request request) =>
+        request.Validate(caller) switch
+        {
+            null => caller,
+            { IsOutOfRange: true } invalid => throw new ArgumentOutOfRangeException(invalid.Parameter, invalid.Message),
+            var invalid => throw new ArgumentException(invalid.Message, invalid.Parameter),
+        };
+
+    private async Task<RoomReply> ExecuteAsync(
+        Caller caller,
+        RoomRequest request,
+        bool reusesId,
+        CancellationToken cancel
+    )
+    {
+        cancel.ThrowIfCancellationRequested();
+        try
+        {
+            var result = await _dispatcher
+                .DispatchAsync(caller, request)
+                .AsTask()
+                .WaitAsync(cancel)
+                .ConfigureAwait(false);
+            var reply = result.Rejection is { } rejection ? ToReply(rejection) : result.Value;
+            if (reusesId)
+                _ids.Answered(request.Id);
+
+            // These two fields are internal, and must not affect the equality of replies in the application's code.
+            return reply is { ReadsFrom: 0, Remark: ReplyRemark.None }
+                ? reply
+                : reply with
+                {
+                    ReadsFrom = 0,
+                    Remark = ReplyRemark.None,
+                };
+        }
+        catch (HostException failure)
+        {
+            throw RoomCalls.ForPrograms(failure, isQuestion: false);
+        }
+    }
+
+    private async Task<T> DispatchAsync<T>(
+        Caller caller,
+        Request<T> request,
+        bool isQuestion,
+        CancellationToken cancel
+    ) =>
+        ValueOrThrow(
+            await RoomCalls
+                .Told(_dispatcher.DispatchAsync(caller, request).AsTask(), isQuestion, cancel)
+                .ConfigureAwait(false)
+        );
+
+    private static RoomReply ToReply(Rejection rejection) =>
+        rejection.Code switch
+        {
+            nameof(RoomRefusal.Filtered) or MessageFilters.Failed => new RoomReply(RoomRefusal.Filtered, 0, 0)
+            {
+                Reason = rejection.Message,
+            },
+            var code when Enum.TryParse<RoomRefusal>(code, out var refusal) => new RoomReply(refusal, 0, 0),
+            _ => throw ToException(rejection),
+        };
+
+    private static ChatRoomException ToException(Rejection rejection) =>
+        new(
+            rejection.Message,
+            mayHaveTakenEffect: false,
+            isTransient: rejection is { RetryAfterMs: not null } or { Code: RoomRequest.NotSupported }
+        );
+
+    private static T ValueOrThrow<T>(Result<T> result) =>
+        result.Rejection is { } rejection ? throw ToException(rejection) : result.Value;
+}

@@ -1,0 +1,174 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Common;
+using ActorCluster.Conferences;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+using ActorCluster.Search;
+using Akka.Actor;
+
+namespace ActorCluster.Commands;
+
+/// <summary>
+/// Gives requests and transports access to chat rooms, conferences and presence, which share one
+/// <see cref="EntityHost"/>.
+/// </summary>
+internal sealed class ChatHost : IChatHost, IAsyncDisposable
+{
+    private readonly INodeView _node;
+    private readonly RoomStore _store;
+    private readonly EntityCalls _calls;
+    private readonly ReadMarkWriter _readPositions;
+
+    public ChatHost(
+        INodeView node,
+        RoomSettings settings,
+        RoomJournal journal,
+        TimeProvider? clock = null,
+        Meters? meters = null
+    )
+    {
+        _node = node;
+        Entities = new EntityHost(node, settings, journal, clock ?? TimeProvider.System, meters);
+        _calls = Entities.Calls;
+        Presence = new PresenceHost(Entities);
+        _store = new RoomStore(node, journal, Presence.Notice);
+        _readPositions = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
+        _readPositions.Committed += Presence.AnnounceRead;
+        Search = new MessageSearch(journal);
+        Rooms = Entities.Regions.Add(
+            ChatRoomRegion.Has,
+            new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
+        );
+        Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
+        Owners = new RoomOwnerSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
+        {
+            Entities = Entities.Setup,
+            Notice = Presence.Notice,
+        };
+    }
+
+    public event Action<string>? RoomsChanged
+    {
+        add => Presence.Noticed += value;
+        remove => Presence.Noticed -= value;
+    }
+
+    public event Action<ReadMark>? MarkedRead
+    {
+        add => Presence.MarkedRead += value;
+        remove => Presence.MarkedRead -= value;
+    }
+
+    public event Action? WentBack
+    {
+        add => Entities.WentBack += value;
+        remove => Entities.WentBack -= value;
+    }
+
+    public event Action<string>? UserErased;
+
+    public EntityHost Entities { get; }
+
+    public EntityRegion Rooms { get; }
+
+    public EntityRegion Conferences { get; }
+
+    public PresenceHost Presence { get; }
+
+    public MessageSearch Search { get; }
+
+    public IRoomStore Store => _store;
+
+    /// <summary>The dependencies of the room actors that this node hosts.</summary>
+    public RoomOwnerSetup Owners { get; }
+
+    public IReadOnlyDictionary<string, string> FormerNames { get; set; } = FrozenDictionary<string, string>.Empty;
+
+    public HostState State => Entities.Regions.Inbox is null ? HostState.NotServing : _node.State;
+
+    public ImmutableArray<ChatNode> Nodes => _node.Nodes;
+
+    IPresenceHost IChatHost.Presence => Presence;
+
+    IMessageSearch IChatHost.Search => Search;
+
+    /// <summary>
+    /// Connects to the shard regions once the node is a cluster member. A region is null if this program does not host
+    /// it.
+    /// </summary>
+    public void Start(ActorSystem system, IActorRef? rooms, IActorRef? presence, IActorRef? conferences = null)
+    {
+        Rooms.Connect(rooms);
+        Conferences.Connect(conferences);
+        Presence.Region.Connect(presence);
+        Presence.Start(system);
+        _store.System = system;
+        Entities.Start(
+            system,
+            system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.Holder)
+        );
+    }
+
+    public bool TryAdmit() => _calls.TryAdmit();
+
+    public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
+        _calls.CallAsync<RoomReply>(new RoomCall(room, _calls.NextNumber(), command, id, after));
+
+    public Task<RoomReply> ExecuteForClientAsync(
+        string room,
+        RoomCommand command,
+        CommandId id,
+        long after,
+        bool inline
+    ) =>
+        _calls.CallAsync<RoomReply>(
+            new RoomCall(room, _calls.NextNumber(), command, id, after),
+            ofAClient: true,
+            inline
+        );
+
+    public Task<MembershipStatus> MembershipAsync(string room, string user, bool withState = false) =>
+        withState ? RoomStates.ReadAsync(part => AskAsync(room, user, part)) : AskAsync(room, user, part: null);
+
+    public Task<MembershipStatus> OwnStateAsync(string room, string user) =>
+        AskAsync(room, user, new StatePart(IsOwn: true));
+
+    public void Follow(string key, IEntityListener listener) => Entities.Follow(key, listener);
+
+    public void Unfollow(string key, IEntityListener listener) => Entities.Unfollow(key, listener);
+
+    /// <inheritdoc cref="EntityRegions.Tell(IEntityMessage)" />
+    public void Tell(IEntityMessage message) => Entities.Regions.Tell(message);
+
+    public void Type(string room, string user) => Tell(new RoomTyping(room, user));
+
+    public void AskForDraft(string room, long of) => Tell(new DraftWanted(room, of));
+
+    public Task<bool> MarkReadAsync(ReadMark mark) => _readPositions.WriteAsync(mark);
+
+    /// <inheritdoc cref="ReadMarkWriter.FlushAsync" />
+    public Task FlushReadMarksAsync() => _readPositions.FlushAsync();
+
+    public void Notice(string user) => Presence.Notice(user);
+
+    public string? MemberWithout(string capability) => _node.MemberWithout(capability);
+
+    /// <summary>Raises <see cref="UserErased"/>.</summary>
+    public void Erased(string user) => UserErased?.Invoke(user);
+
+    public ValueTask DisposeAsync()
+    {
+        _store.System = null;
+        return Entities.DisposeAsync();
+    }
+
+    private Task<MembershipStatus> AskAsync(string room, string user, StatePart? part) =>
+        _calls.AskAsync<MembershipStatus>(
+            new RoomQuery(room, _calls.NextNumber(), user, part is not null) { Part = part ?? default }
+        );
+}

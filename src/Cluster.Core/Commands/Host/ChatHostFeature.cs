@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using ActorCluster.Background;
+using ActorCluster.Chat;
+using ActorCluster.Conferences;
+using ActorCluster.Entities;
+using ActorCluster.Lifecycle;
+using ActorCluster.Membership;
+using ActorCluster.Presence;
+using ActorCluster.Settings;
+using ActorCluster.Sharding;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorCluster.Commands;
+
+/// <summary>
+/// Connects this node's callers and transports to the shard regions. It is added after the features that start those
+/// regions.
+/// </summary>
+internal sealed class ChatHostFeature(
+    NodeState node,
+    ChatHost host,
+    ChatFeature chat,
+    PresenceFeature presence,
+    ConferencesFeature conferences
+) : NodeFeature
+{
+    private static readonly TimeSpan s_flushTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_draftSweepInterval = TimeSpan.FromSeconds(30);
+
+    private ImmutableArray<IChatFront> _transports = [];
+
+    public ChatHost Host { get; } = host;
+
+    private (RegionFeature Feature, EntityRegion Region)[] Regions =>
+        [(chat, Host.Rooms), (presence, Host.Presence.Region), (conferences, Host.Conferences)];
+
+    public override void Configure(NodeContext context)
+    {
+        _transports = [.. context.Services.GetServices<IChatFront>()];
+        if (
+            !node.OwnsCluster
+            && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null
+            && context.Services.GetService<IChatHost>() is null
+        )
+            context.Log.Doubtful(
+                "IChatRooms, IPresence and IConferences cannot be injected on this node. "
+                    + "Call services.AddClusterServices()."
+            );
+        Host.Presence.OtherNodes = OtherNodes;
+        foreach (var (feature, region) in Regions)
+        {
+            region.WithoutHosts = () => feature.WithoutHosts;
+            feature.RegionRestarted += () => region.Connect(feature.Region);
+        }
+    }
+
+    public override void Joining(NodeContext context, MembershipAgent membership)
+    {
+        ClientSessions.Serve(context.System, node, _transports);
+        membership.StoreLostCommits += Host.Entities.StoreWentBack;
+    }
+
+    public override Task StartRegionsAsync(NodeContext context)
+    {
+        Host.Start(context.System, chat.Region, presence.Region, conferences.Region);
+        return Task.CompletedTask;
+    }
+
+    public override void Serve(NodeContext context, MembershipAgent membership)
+    {
+        if (chat.Plan is not { } plan)
+            return;
+        context.Run(
+            new("streamed-messages", "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
+                WakeRoomsWithDraftsAsync()
+            )
+            {
+                IsHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
+                IsPaused = () => Host.Owners.Journal.IsAway(),
+                Clock = node.Clock,
+            }
+        );
+    }
+
+    public override async Task StopServingAsync()
+    {
+        await Task.WhenAll(_transports.Select(transport => transport.StopAsync(node.End?.Reason ?? "this node stops")))
+            .ConfigureAwait(false);
+
+        // A disconnected client does not resend its last read positions, so store them. The wait is limited, because
+        // the node must be able to stop while the database hangs.
+        await Host.FlushReadMarksAsync()
+            .WaitAsync(s_flushTimeout)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
+
+    /// <summary>Starts the rooms that have unfinished streamed messages.</summary>
+    /// <remarks>
+    /// If a room's node crashed together with the writer's, the room must be started to mark those messages as
+    /// interrupted.
+    /// </remarks>
+    private async Task<NextStep> WakeRoomsWithDraftsAsync()
+    {
+        foreach (var room in await Host.Owners.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
+            Host.AskForDraft(room, of: 0);
+        return NextStep.AfterPeriod;
+    }
+
+    /// <summary>Returns the other members that may have client connections.</summary>
+    private List<ClientNode> OtherNodes() =>
+        [
+            .. node
+                .Snapshot.Members.Where(member =>
+                    member.Name != node.Name && member.Mode != NodeMode.BackEnd && node.IsParticipant(member)
+                )
+                .Select(member => new ClientNode(member.Address, member.Has(ReadNews.Capability))),
+        ];
+}

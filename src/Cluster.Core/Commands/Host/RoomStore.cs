@@ -1,0 +1,156 @@
+using System.Data.Common;
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using Akka.Actor;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Reads and writes the rooms' tables directly, without calling a room's actor. Thread-safe.</summary>
+/// <remarks>While the database is unavailable, reads return null and writes return false.</remarks>
+/// <param name="node">This node's state.</param>
+/// <param name="journal">The queries and statements of the rooms' tables.</param>
+/// <param name="notifyRoomsChanged">Notifies a user's connections that their room list has changed.</param>
+internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<string> notifyRoomsChanged) : IRoomStore
+{
+    private readonly CallOrder<(string User, string Room)> _hideOrder = new();
+    private volatile ActorSystem? _system;
+    private ListReader? _lists;
+
+    /// <summary>
+    /// The actor system whose journal commits the writes; null while the node is not a cluster member.
+    /// </summary>
+    public ActorSystem? System
+    {
+        get => _system;
+        set => _system = value;
+    }
+
+    public long OldestUnixMs => new DateTimeOffset(journal.OldestTicks(), TimeSpan.Zero).ToUnixTimeMilliseconds();
+
+    public Task<IReadOnlyList<RoomItem>?> ReadAsync(string room, long after, int limit) =>
+        ReadAsync(() => journal.ReadAsync(room, after, limit));
+
+    public Task<IReadOnlyList<RoomItem>?> MessagesAsync(string room, long after, long last, int limit, bool newest) =>
+        ReadAsync(() => journal.MessagesAsync(room, after, last, limit, newest));
+
+    public Task<IReadOnlyList<Draft>?> DraftAsync(string room, long seq, string user) =>
+        ReadAsync(() => journal.Drafts.FindAsync(room, seq, user));
+
+    public Task<IReadOnlyList<OwnRoom>?> RoomsOfAsync(string user, ListPart part) =>
+        ReadAsync(async () =>
+        {
+            var rooms = await journal.Lists.OfAsync(user, part.Skip, only: part.Room).ConfigureAwait(false);
+            rooms = await journal.Unread.WithCountsAsync(user, rooms).ConfigureAwait(false);
+            return await journal.Mentions.WithCountsAsync(user, rooms).ConfigureAwait(false);
+        });
+
+    public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
+        LazyInitializer
+            .EnsureInitialized(ref _lists, () => new ListReader(RoomsOfAsync, TimeProvider.System))
+            .ReadAsync(user, part);
+
+    public Task<MentionPage> MentionsOfAsync(string user, long before, int limit, RoomFilter? allowed) =>
+        HostException.OfStoreAsync(async () =>
+        {
+            var readable = await journal.Lists.ReadableAsync(user, allowed).ConfigureAwait(false);
+            return await journal.Mentions.ListAsync(user, readable, before, limit).ConfigureAwait(false);
+        });
+
+    public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
+        ReadAsync(() => journal.Lists.MembersAsync(room, behind, limit, invited));
+
+    public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") =>
+        ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
+
+    public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
+        ReadAsync(() => journal.Lists.BlockedInvitations.OfAsync(user, room));
+
+    public async Task<bool> HideOrShowAsync(string room, RoomCommand command, Task<RoomReply> answer)
+    {
+        using var turn = _hideOrder.Enter((command.User, room));
+        await turn.Ready.ConfigureAwait(false);
+        var reply = await answer.ConfigureAwait(false);
+        if (reply.Refusal != RoomRefusal.None || reply.Members == 0)
+            return true;
+        if (command is LeaveCommand)
+            return await WriteAsync(journal.Conversations.Hide(room, command.User, reply.Head)).ConfigureAwait(false);
+
+        // A join that stored an event may be a retry, so it must not undo a later leave. An earlier leave exists only
+        // if the id belonged to a user who was erased.
+        var before = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
+        if (before == 1)
+            return true;
+
+        // Web pages join every room that they list, so read first to keep most joins from writing.
+        var hiders = await ReadAsync(() => journal.Conversations.HidersAsync(room, before)).ConfigureAwait(false);
+        if (hiders is null)
+            return false;
+        if (!hiders.Contains(command.User))
+            return true;
+        if (!await WriteAsync(journal.Conversations.Show(room, command.User, before)).ConfigureAwait(false))
+            return false;
+        notifyRoomsChanged(command.User);
+        return true;
+    }
+
+    public Task<IReadOnlyList<RoomInfo>?> DescribeAsync(string room) =>
+        ReadAsync(() => journal.Catalog.FindAsync(room));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) =>
+        ReadAsync(() => journal.Catalog.ListAsync(after, limit));
+
+    public Task<IReadOnlyList<RoomInfo>?> ListPublicAsync(string after, int limit) =>
+        ReadAsync(() => journal.Catalog.ListPublicAsync(after, limit));
+
+    public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
+        ReadAsync(() => journal.Names.OfAsync(users));
+
+    public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
+
+    public Task<bool> WriteAsync(IReadOnlyList<ReadMark> marks) => WriteAsync(journal.Rows.Read(marks), marks.Count);
+
+    private async Task<bool> WriteAsync(StoreStatement statement, int rows = 1)
+    {
+        if (_system is not { } system)
+            return false;
+        try
+        {
+            var work = new StatementWork(statement, CancellationToken.None) { Weight = rows };
+            await JournalStore.Of(system).WriteAsync(work).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception cause) when (IsDatabaseFailure(cause))
+        {
+            ThrowIfPermanent(cause);
+            return false;
+        }
+    }
+
+    private async Task<IReadOnlyList<T>?> ReadAsync<T>(Func<Task<List<T>>> read)
+    {
+        try
+        {
+            return await read().ConfigureAwait(false);
+        }
+        catch (Exception cause) when (IsDatabaseFailure(cause))
+        {
+            if (node.NotStarted is { } advice)
+                throw new HostException(HostFailure.NotStarted, advice);
+            ThrowIfPermanent(cause);
+            return null;
+        }
+    }
+
+    /// <exception cref="HostException">The failure is permanent, so a retry would not help.</exception>
+    private static void ThrowIfPermanent(Exception cause)
+    {
+        if (HostException.OfStore(cause) is { IsRetryable: false } permanent)
+            throw permanent;
+    }
+
+    private static bool IsDatabaseFailure(Exception cause) => cause is DbException or TimeoutException or IOException;
+}

@@ -1,0 +1,217 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Entities;
+using ActorCluster.Membership;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>
+/// Sends a <see cref="RoomCommand"/> to its room. A rejection by the room is part of the <see cref="RoomReply"/>.
+/// </summary>
+/// <param name="Room">The room's key.</param>
+/// <param name="Command">The command.</param>
+/// <param name="Id">The idempotency key.</param>
+/// <param name="After">
+/// The number of the client's command that the room must handle first, as in <see cref="IRoomHost.ExecuteAsync"/>.
+/// </param>
+internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId Id, long After = IRoomHost.Unordered)
+    : Request<RoomReply>(Room)
+{
+    /// <summary>The rejection code for a command that some cluster member does not support yet.</summary>
+    public const string NotSupported = "NotSupported";
+
+    /// <summary>A longer text might not fit into a frame between nodes, and no room accepts it.</summary>
+    private const int CharactersSentMax = Draft.CharactersMax;
+
+    /// <inheritdoc cref="JoinCommand.Device" />
+    public ulong Device { get; init; }
+
+    /// <summary>
+    /// Whether the caller may continue on the thread that delivers the reply. Such a caller must never block or run
+    /// application code.
+    /// </summary>
+    public bool ContinuesInline { get; init; }
+
+    public override RoomEffects Effects => Command.Effects;
+
+    public override bool FavoursAdmins => Effects != RoomEffects.None && Command is not (SayCommand or EditCommand);
+
+    /// <summary>The rate limits never delay a leave, or an action that protects a user or a conference.</summary>
+    public override RateCost Cost =>
+        Command switch
+        {
+            LeaveCommand
+            or ConferenceCommand.Do
+            {
+                Act: ConferenceAct.Mute
+                    or ConferenceAct.Remove
+                    or ConferenceAct.Unstage
+                    or ConferenceAct.Lock
+                    or ConferenceAct.End,
+            } => RateCost.None,
+            JoinCommand => RateCost.IfStored,
+            EndStreamCommand => RateCost.Change,
+            _ => Effects.HasFlag(RoomEffects.Speak) ? RateCost.Message : RateCost.Change,
+        };
+
+    /// <summary>
+    /// Returns whether a command with this reply has changed the caller's own room list. A null reply counts as a
+    /// change.
+    /// </summary>
+    public static bool ChangesOwnList(RoomCommand command, RoomReply? reply) =>
+        command is CreateCommand or JoinCommand or LeaveCommand or ConferenceCommand.Schedule
+        && reply is null or { Refusal: RoomRefusal.None, Remark: ReplyRemark.None };
+
+    public override Rejection? Validate(Caller caller) => Command.Validate(RoomKey.KindOf(Room!));
+
+    public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
+    {
+        if (RequiredCapability(context) is { } capability && UnlessAllHave(capability, context.Host) is { } unsupported)
+            return unsupported;
+        if (context.Caller.IsTrusted && Command.TextLength > CharactersSentMax)
+            return Result.Of(new RoomReply(RoomRefusal.TextTooLong, 0, 0));
+
+        if (
+            MayCreateDotSegment()
+            && (await context.Host.MembershipAsync(Room!, Command.User).ConfigureAwait(false)).Head == 0
+        )
+            return new Rejection(
+                "BadRoomName",
+                "A new room cannot be named '.' or '..', because a URL cannot have these names."
+            );
+
+        var command = PrepareCommand(context);
+        if (Invitations.InviteeOf(command) is { } invitee && !context.Caller.IsTrusted)
+        {
+            (command, var blocked) = await Invitations
+                .CheckAsync(Room!, command, invitee, context.Host)
+                .ConfigureAwait(false);
+            if (blocked is not null)
+                return blocked;
+        }
+
+        var pendingReply = context.Caller.IsTrusted
+            ? context.Host.ExecuteAsync(Room!, command, Id, After)
+            : context.Host.ExecuteForClientAsync(Room!, command, Id, After, ContinuesInline);
+
+        // Leaving a direct conversation hides it from the user's room list, and joining shows it again.
+        var hidesOrShows = command is JoinCommand or LeaveCommand && RoomKey.IsConversationOf(Room!, command.User);
+        if (
+            hidesOrShows
+            && !await context.Host.Store.HideOrShowAsync(Room!, command, pendingReply).ConfigureAwait(false)
+        )
+            return Rejections.DatabaseUnavailable();
+        var reply = await pendingReply.ConfigureAwait(false);
+        if (ChangesOwnList(Command, reply) || (reply.Seq > 0 && MayChangeCallersList()))
+            context.Host.Notice(Command.User);
+        return Result.Of(reply);
+    }
+
+    /// <summary>
+    /// Rejects the command, unless an earlier attempt of it has taken effect, in which case that attempt's result is
+    /// returned. A placeholder command is sent to the room, because only the room knows about earlier attempts, and
+    /// because the client's next command waits until the room has seen this id.
+    /// </summary>
+    public async Task<Result<RoomReply>> RejectAsync(RequestContext context, Rejection rejection)
+    {
+        if (rejection.RetryAfterMs is not null)
+            return rejection;
+        var placeholder = new FilteredCommand(Command.User)
+        {
+            MarkAsSent = Command.Fingerprint,
+            HasKey = Command.HasKey,
+        };
+        var result = await (this with { Command = placeholder }).HandleAsync(context).ConfigureAwait(false);
+        return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered }
+            ? rejection
+            : result;
+    }
+
+    /// <summary>
+    /// Returns the capability that all cluster members must announce for this command; null for none.
+    /// </summary>
+    private string? RequiredCapability(RequestContext context) =>
+        Command switch
+        {
+            JoinCommand when context.Caller.Guest is not null => ConferenceWire.Guests,
+            DeleteCommand when ConferenceKey.Is(Room!) => ConferenceWire.Capability,
+            _ => Command.Capability ?? RoomCodecs.All.Of(Command).Capability,
+        };
+
+    /// <summary>
+    /// Returns whether the command targets its own caller in a way that may change their room list. The room notifies
+    /// only other users of such changes.
+    /// </summary>
+    private bool MayChangeCallersList() =>
+        Command switch
+        {
+            ManageCommand { Act: RoomAct.Invite or RoomAct.Remove or RoomAct.Ban } act => act.Whom == act.User,
+            ConferenceCommand.Do
+            {
+                Act: ConferenceAct.Invite or ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost
+            } act => act.Whom.Length == 0 || act.Whom == act.User,
+            _ => false,
+        };
+
+    /// <summary>
+    /// Returns whether the command could create a room named "." or "..", which a URL path cannot contain.
+    /// </summary>
+    /// <remarks>
+    /// Direct conversations are exempt, because they are named by user ids, which the application chooses. A join never
+    /// creates a private room.
+    /// </remarks>
+    private bool MayCreateDotSegment()
+    {
+        var kind = RoomKey.KindOf(Room!);
+        var mayCreate = Command switch
+        {
+            CreateCommand or ConferenceCommand.Schedule => kind != RoomKind.Direct,
+            JoinCommand => kind is RoomKind.Public or RoomKind.Conference,
+            _ => false,
+        };
+        return mayCreate && RoomKey.NameOf(Room!) is "." or "..";
+    }
+
+    /// <summary>
+    /// Adds the caller's administrator or guest status to the command, and the conference fields that may be used only
+    /// when all members support them.
+    /// </summary>
+    private RoomCommand PrepareCommand(RequestContext context)
+    {
+        var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
+        if (command is JoinCommand guestJoin && context.Caller.Guest is { } link)
+            command = guestJoin with { GuestLink = link.Generation };
+        if (
+            command is SayCommand
+            || !ConferenceKey.Is(Room!)
+            || context.Host.MemberWithout(ConferenceWire.Capability) is not null
+        )
+            return command;
+        return command switch
+        {
+            ConferenceCommand.Schedule schedule => schedule with { MayReopen = true },
+            JoinCommand join => join with { Device = Device },
+            CreateCommand create => create with { Device = Device },
+            _ => command,
+        };
+    }
+
+    /// <summary>
+    /// Returns a rejection unless this node is serving and all cluster members announce a capability.
+    /// </summary>
+    public static Rejection? UnlessAllHave(string capability, IRoomHost host)
+    {
+        if (host.State == HostState.NotServing)
+            return new Rejection(nameof(HostFailure.Unavailable), "This node is not ready; ask again.")
+            {
+                RetryAfterMs = 500,
+            };
+        if (host.MemberWithout(capability) is not { } older)
+            return null;
+        return new Rejection(
+            NotSupported,
+            $"Node {older} runs an older release that does not know this command. It works once all nodes are updated."
+        );
+    }
+}

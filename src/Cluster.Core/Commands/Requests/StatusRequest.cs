@@ -1,0 +1,30 @@
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Commands;
+
+/// <summary>Sets the caller's availability and status text.</summary>
+internal sealed record StatusRequest(Availability Show, string Text) : Request<Nothing>(Room: null)
+{
+    public const int TextCharactersMax = 100;
+
+    public override RateCost Cost => RateCost.Change;
+
+    public override Rejection? Validate(Caller caller)
+    {
+        if (!Enum.IsDefined(Show))
+            return Rejection.OutOfRange("show", "There is no such availability.");
+        if (Rejection.UnlessLine(Text, "text") is not null || Text.Length > TextCharactersMax)
+            return Rejection.Invalid(
+                "text",
+                $"A status has a text of {TextCharactersMax} characters at most, without control characters."
+            );
+        return null;
+    }
+
+    public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
+    {
+        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text).ConfigureAwait(false);
+        return default;
+    }
+}

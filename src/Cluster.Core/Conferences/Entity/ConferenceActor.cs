@@ -1,0 +1,279 @@
+using ActorCluster.Entities;
+using ActorCluster.Placement;
+using ActorCluster.Rooms;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Event;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>
+/// The sharded actor of one conference. In addition to a room actor's work, it removes participants whose connections
+/// are gone, and keeps the conference placed on a media server.
+/// </summary>
+internal sealed class ConferenceActor : RoomActor, IWithTimers
+{
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>How long a conference without participants keeps its media server.</summary>
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryDelayMin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDelayMax = TimeSpan.FromSeconds(60);
+
+    /// <summary>The reason that distinguishes the result of a release from a rejected placement.</summary>
+    private const string ReleasedReason = "the conference is empty";
+
+    private readonly string _name;
+    private readonly Conference _conference;
+    private readonly ConferenceMedia? _media;
+    private readonly Attendance _attendance = new();
+    private readonly ParticipantServers _servers;
+    private readonly TimeProvider _time;
+    private TimeSpan _mediaLastNeededAt;
+    private TimeSpan _nextPlacementAt;
+    private TimeSpan _retryDelay = RetryDelayMin;
+
+    /// <summary>The address of the node through which the first participant came.</summary>
+    private string? _originAddress;
+    private MediaLeaves? _pendingMove;
+    private bool _isPlacementRunning;
+
+    /// <summary>
+    /// Whether the database is known to have the same placement as this actor. It starts as false, because the result
+    /// of a placement may have been lost with the conference's previous actor.
+    /// </summary>
+    private bool _isPlacementConfirmed;
+
+    public ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media)
+        : this(room, setup, media, new Conference()) { }
+
+    private ConferenceActor(string room, RoomOwnerSetup setup, ConferenceMedia? media, Conference conference)
+        : base(room, setup, conference)
+    {
+        _name = ConferenceKey.NameOf(room);
+        _conference = conference;
+        _media = media;
+        _time = setup.Entities.Time;
+        _servers = new ParticipantServers(_name, conference);
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    private TimeSpan Now => _time.GetElapsedTime(0);
+
+    protected override void OnRecovered()
+    {
+        base.OnRecovered();
+        Timers.StartPeriodicTimer(nameof(Sweep), Sweep.Instance, SweepInterval);
+    }
+
+    protected override void Serve(object message, IActorRef sender)
+    {
+        switch (message)
+        {
+            case Sweep:
+                var monitored = _conference.Attended.Union(_attendance.StillConnected(_conference.JoinedSeq));
+                foreach (var user in _attendance.Lost(monitored, Now))
+                    Act(new ConferenceCommand.Lose(user));
+                break;
+            case MediaLeaves eviction:
+                OnMediaRoomEvicted(eviction);
+                break;
+            case ServerWanted wanted:
+                _servers.Want(wanted.User, wanted.Zone, Now);
+                break;
+            case RelayFailed failed:
+                _servers.Fail(failed);
+                break;
+            case PlacementResult result:
+                OnPlacementResult(result);
+
+                // Participants who wait for a server are assigned at once. All else waits for the next message.
+                if (_conference.Media is { Life: not 0, HasRelays: true } && _conference.People.NeedingServer > 0)
+                    break;
+                return;
+            case AssignmentResult(var request, var assignment):
+                _isPlacementRunning = false;
+                foreach (var command in _servers.Take(request, assignment))
+                    Act(command);
+                break;
+            default:
+                RecordAttendance(message, sender);
+                base.Serve(message, sender);
+                break;
+        }
+        ReconcileMedia();
+    }
+
+    /// <summary>Records which users a message shows to be still connected.</summary>
+    private void RecordAttendance(object message, IActorRef sender)
+    {
+        switch (message)
+        {
+            case EntitySubscribe subscribe:
+                foreach (var user in subscribe.Attending.Concat(subscribe.Watching))
+                    _attendance.Heard(user, Now);
+                foreach (var user in subscribe.Attending)
+                    _attendance.Connected(user, _conference.JoinedSeq(user));
+                break;
+            case RoomCall call:
+                _attendance.Heard(call.Command.User, Now);
+                if (call.Command is JoinCommand { IsAttended: true } join)
+                    _attendance.Connected(join.User, _conference.JoinedSeq(join.User));
+                if (_conference.Members == 0)
+                {
+                    var origin = sender.Path.Address;
+                    _originAddress = (
+                        origin.HasLocalScope ? Cluster.Get(Context.System).SelfAddress : origin
+                    ).ToString();
+                }
+                break;
+        }
+    }
+
+    private PlacementRequest Request =>
+        new(_name, _conference.Plan.Expected > 0 ? _conference.Plan.Expected : null)
+        {
+            CameBy = _originAddress,
+            HasCameras = _conference.Plan.Media.HasFlag(MediaKinds.Camera),
+            IsWebinar = _conference.Plan.IsWebinar,
+        };
+
+    /// <summary>
+    /// Handles a media room that is lost or must leave its node. A conference on several servers moves only that
+    /// server's participants, unless an operator moves the whole conference.
+    /// </summary>
+    private void OnMediaRoomEvicted(MediaLeaves eviction)
+    {
+        if (_conference.IsSpread && eviction.To.Length == 0)
+        {
+            foreach (var command in _servers.Leave(eviction))
+                Act(command);
+        }
+        else if (eviction.Life == _conference.Media.Life && eviction.IsLost)
+        {
+            // Clear the placement even if the same node is chosen again, so that the clients reconnect.
+            Act(new ConferenceCommand.Place(MediaPlace.None));
+            _nextPlacementAt = Now;
+        }
+        else if (eviction.Life == _conference.Media.Life)
+        {
+            _pendingMove = eviction;
+        }
+    }
+
+    /// <summary>
+    /// Starts the placement call that is due, if any: a move, the release of an idle conference's server, a placement
+    /// if the conference has no live server, or an assignment of participants to servers.
+    /// </summary>
+    private void ReconcileMedia()
+    {
+        if (_media is not { } media || _isPlacementRunning)
+            return;
+        var incarnationId = _conference.Media.Life;
+        var move = _pendingMove;
+        _pendingMove = null;
+        if (_conference.WantsMedia)
+            _mediaLastNeededAt = Now;
+        if (move?.Life == incarnationId)
+        {
+            StartPlacement(placement => placement.MoveAsync(_name, move.To.Length > 0 ? move.To : null));
+        }
+        else if (!_conference.WantsMedia)
+        {
+            if (incarnationId != 0 && (_conference.HasEnded || Now - _mediaLastNeededAt > IdleTimeout))
+                StartPlacement(placement => ReleaseAsync(placement, incarnationId));
+        }
+        else if (
+            Now >= _nextPlacementAt
+            && !_conference.IsSpread
+            && (!_isPlacementConfirmed || !media.IsThere(incarnationId))
+        )
+        {
+            StartPlacement(placement => placement.PlaceAsync(Request));
+        }
+        else if (
+            Now >= _nextPlacementAt
+            && _conference.Media.HasRelays
+            && _servers.RequestIfDue(Now, media.IsThere) is { } request
+        )
+        {
+            _isPlacementRunning = true;
+            media
+                .Places.AssignAsync(request)
+                .PipeTo(
+                    Self,
+                    Self,
+                    assignment => new AssignmentResult(request, assignment),
+                    _ => new PlacementResult(null)
+                );
+        }
+    }
+
+    private async Task<PlacementDecision> ReleaseAsync(IMediaRooms placement, long incarnationId)
+    {
+        await placement.ReleaseAsync(_name, incarnationId).ConfigureAwait(false);
+        return new PlacementDecision { Conference = _name, Reason = ReleasedReason };
+    }
+
+    private void StartPlacement(Func<IMediaRooms, Task<PlacementDecision>> call)
+    {
+        if (_isPlacementRunning || _media is not { } media)
+            return;
+        _isPlacementRunning = true;
+        call(media.Places)
+            .PipeTo(Self, Self, decision => new PlacementResult(decision), _ => new PlacementResult(null));
+    }
+
+    private void OnPlacementResult(PlacementResult result)
+    {
+        _isPlacementRunning = false;
+        _isPlacementConfirmed = result.Decision is not null;
+        switch (result.Decision)
+        {
+            case null:
+                // The database is unavailable. The next placement finds out whether this one was written.
+                _nextPlacementAt = Now + RetryDelayMin;
+                break;
+            case { Node: { } node } decision:
+                _retryDelay = RetryDelayMin;
+                Act(
+                    new ConferenceCommand.Place(
+                        new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }
+                    )
+                );
+                break;
+            case { Reason: ReleasedReason }:
+                _servers.Reset();
+                Act(new ConferenceCommand.Place(MediaPlace.None));
+                break;
+            case var rejected when !_media!.IsThere(_conference.Media.Life):
+                // No node has a media server, or all are full. That may change at any time but seldom does at once, so
+                // back off. (A conference whose server is still alive has only failed to move, and stays there.)
+                _nextPlacementAt = Now + _retryDelay;
+                _retryDelay = _retryDelay * 2 < RetryDelayMax ? _retryDelay * 2 : RetryDelayMax;
+
+                // Store the rejection only once, although its figures change with each attempt. Store none if no node
+                // has a media server at all, because such an application brings its own media.
+                if (_conference.Media.Life != 0 || (_conference.Media == MediaPlace.None && !rejected.LacksServer))
+                    Act(new ConferenceCommand.Place(new MediaPlace("", 0, rejected.Reason)));
+                break;
+        }
+    }
+
+    /// <summary>The result of a placement, move or release.</summary>
+    /// <param name="Decision">Null if the database was unavailable.</param>
+    private sealed record PlacementResult(PlacementDecision? Decision)
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression;
+
+    private sealed record AssignmentResult(AssignmentRequest Request, Assignment Assignment)
+        : INoSerializationVerificationNeeded,
+            IDeadLetterSuppression;
+
+    /// <summary>The timer message that checks for lost participants and for due placement calls.</summary>
+    private sealed class Sweep : INoSerializationVerificationNeeded, IDeadLetterSuppression
+    {
+        public static readonly Sweep Instance = new();
+    }
+}

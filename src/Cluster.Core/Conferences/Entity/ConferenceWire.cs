@@ -1,0 +1,249 @@
+using ActorCluster.Rooms;
+using Google.Protobuf;
+
+[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Conferences.ConferenceWire>]
+
+namespace ActorCluster.Conferences;
+
+/// <summary>
+/// Serializes the commands, events and state of conferences as the messages of <c>conferences.proto</c>.
+/// </summary>
+/// <remarks>
+/// The wire's field names are fixed: <c>Deed</c> is an action, <c>Life</c> a node incarnation, and <c>Off</c> a general
+/// flag whose meaning depends on the command or event.
+/// </remarks>
+internal sealed class ConferenceWire : IRoomCodec
+{
+    /// <summary>
+    /// The capability for reopened conferences, rescheduling, invitations, deleted messages and changes of device.
+    /// </summary>
+    public const string Capability = "actorcluster:meetings";
+
+    /// <summary>The capability for sending guests through the lobby, and for revoking guest links.</summary>
+    public const string Guests = "actorcluster:guests";
+
+    /// <summary>The capability for webinars, and for assigning participants to media servers.</summary>
+    public const string Stages = "actorcluster:stages";
+
+    public void Register(RoomCodecs codecs)
+    {
+        codecs.Command<ConferenceCommand.Schedule>(
+            4,
+            "Schedule",
+            schedule => new() { Plan = ToWire(schedule.Plan).ToByteString(), Off = schedule.MayReopen },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan))) { MayReopen = wire.Off }
+        );
+        codecs.Command<ConferenceCommand.Reschedule>(
+            21,
+            "Reschedule",
+            reschedule => new() { Plan = ToWire(new ConferencePlan { Starts = reschedule.Starts }).ToByteString() },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)).Starts),
+            Capability
+        );
+        codecs.Command<ConferenceCommand.Do>(
+            5,
+            "Do",
+            action => new() { Deed = ToWire(action.Act, action.Whom, action.Sends).ToByteString() },
+            wire => ReadCommand(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+        );
+        codecs.Event<ConferenceEvent.Scheduled>(
+            "conference.scheduled.v1",
+            scheduled => new() { Plan = ToWire(scheduled.Plan).ToByteString() },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)))
+        );
+        codecs.Event<ConferenceEvent.Waits>(
+            "conference.waits.v1",
+            waits => new() { Off = waits.IsGuest, Audience = waits.IsOfAudience },
+            wire => new(wire.User) { IsGuest = wire.Off, IsOfAudience = wire.Audience }
+        );
+        codecs.Event<ConferenceEvent.Did>(
+            "conference.did.v1",
+            did => new() { Deed = ToWire(did).ToByteString() },
+            wire => ReadEvent(wire.User, Wire.Deed.Parser.ParseFrom(wire.Deed))
+        );
+        codecs.Event<ConferenceEvent.Placed>(
+            "conference.placed.v1",
+            placed => new() { Place = ToWire(placed.Media).ToByteString() },
+            wire => new(From(Wire.Place.Parser.ParseFrom(wire.Place)))
+        );
+        codecs.Event<ConferenceEvent.Assigned>(
+            "conference.assigned.v1",
+            assigned =>
+                new()
+                {
+                    Place = ToWire(assigned.Server).ToByteString(),
+                    Title = assigned.Zone,
+                    Off = assigned.IsMove,
+                    Audience = assigned.IsOfAudience,
+                },
+            wire =>
+                new(wire.User, wire.Title, From(Wire.Place.Parser.ParseFrom(wire.Place)))
+                {
+                    IsMove = wire.Off,
+                    IsOfAudience = wire.Audience,
+                }
+        );
+        codecs.State(
+            RoomWire.UnnamedState,
+            state => ToWire(state).ToByteString(),
+            bytes => From(Wire.State.Parser.ParseFrom(bytes))
+        );
+    }
+
+    private static ConferenceCommand.Do ReadCommand(string user, Wire.Deed action) =>
+        new(user, ActOf(action), action.Whom, (MediaKinds)action.Sends);
+
+    private static ConferenceEvent.Did ReadEvent(string user, Wire.Deed action) =>
+        new(user, ActOf(action), action.Whom, (MediaKinds)action.Sends)
+        {
+            IsListed = action.HasIsListed ? action.IsListed : null,
+        };
+
+    private static Wire.Deed ToWire(ConferenceEvent.Did did)
+    {
+        var wire = ToWire(did.Act, did.Whom, did.Sends);
+        if (did.IsListed is { } isListed)
+            wire.IsListed = isListed;
+        return wire;
+    }
+
+    private static Wire.Plan ToWire(ConferencePlan plan)
+    {
+        var wire = new Wire.Plan
+        {
+            Expected = plan.Expected,
+            Media = (int)plan.Media,
+            HasLobby = plan.HasLobby,
+            PeopleMax = plan.PeopleMax,
+        };
+        wire.IsWebinar = plan.IsWebinar;
+        if (plan.Starts is { } starts)
+            wire.StartsUnixMs = starts.ToUnixTimeMilliseconds();
+        return wire;
+    }
+
+    private static ConferencePlan From(Wire.Plan wire) =>
+        new()
+        {
+            Starts = wire.HasStartsUnixMs ? DateTimeOffset.FromUnixTimeMilliseconds(wire.StartsUnixMs) : null,
+            Expected = wire.Expected,
+            Media = (MediaKinds)wire.Media,
+            HasLobby = wire.HasLobby,
+            PeopleMax = wire.PeopleMax,
+            IsWebinar = wire.IsWebinar,
+        };
+
+    private static Wire.Deed ToWire(ConferenceAct act, string whom, MediaKinds sends) =>
+        new()
+        {
+            Act = (int)act,
+            Whom = whom,
+            Sends = (int)sends,
+        };
+
+    /// <exception cref="InvalidDataException">A later release wrote an action that this one does not know.</exception>
+    private static ConferenceAct ActOf(Wire.Deed action) =>
+        Enum.IsDefined((ConferenceAct)action.Act)
+            ? (ConferenceAct)action.Act
+            : throw new InvalidDataException($"A conference knows no act {action.Act}; update this node.");
+
+    private static Wire.Place ToWire(MediaPlace media) =>
+        new()
+        {
+            Node = media.Node,
+            Life = media.Life,
+            Reason = media.Reason,
+            HasRelays = media.HasRelays,
+        };
+
+    private static MediaPlace From(Wire.Place? wire) =>
+        wire is null or { Life: 0, Reason: "" }
+            ? MediaPlace.None
+            : new MediaPlace(wire.Node, wire.Life, wire.Reason) { HasRelays = wire.HasRelays };
+
+    private static Wire.State ToWire(ConferenceState state)
+    {
+        var wire = new Wire.State
+        {
+            MadeBy = state.MadeBy,
+            Plan = ToWire(state.Plan),
+            IsStarted = state.IsStarted,
+            IsLocked = state.IsLocked,
+            HasEnded = state.HasEnded,
+            Media = ToWire(state.Media),
+            IsPinned = state.IsPinned,
+        };
+        wire.MeetingFrom = state.MeetingFrom;
+        wire.LinkGeneration = state.LinkGeneration;
+        wire.Next = state.Next;
+        foreach (var participant in state.People)
+        {
+            wire.People.Add(
+                new Wire.State.Types.Person
+                {
+                    Name = participant.Name,
+                    Standing = (int)participant.Standing,
+                    Since = participant.Since,
+                    IsHost = participant.IsHost,
+                    IsMuted = participant.IsMuted,
+                    HasHandUp = participant.HasHandUp,
+                    Sends = (int)participant.Sends,
+                    IsAttended = participant.IsAttended,
+                    ReadsFrom = participant.ReadsFrom,
+                    Device = participant.Device,
+                    IsAdmin = participant.IsAdmin,
+                    ComesMuted = participant.ComesMuted,
+                    ReadsAfterEnd = participant.ReadsAfterEnd,
+                    IsGuest = participant.IsGuest,
+                    IsInvited = participant.IsInvited,
+                    IsOnStage = participant.IsOnStage,
+                    Server = participant.Server is { } server ? ToWire(server) : null,
+                }
+            );
+            if (participant.Zone is { } zone)
+                wire.People[^1].Zone = zone;
+        }
+        return wire;
+    }
+
+    private static ConferenceState From(Wire.State wire) =>
+        new(
+            wire.MadeBy,
+            From(wire.Plan),
+            wire.IsStarted,
+            wire.IsLocked,
+            wire.HasEnded,
+            [.. wire.People.Select(From)],
+            From(wire.Media)
+        )
+        {
+            IsPinned = wire.IsPinned,
+            MeetingFrom = wire.MeetingFrom,
+            LinkGeneration = wire.LinkGeneration,
+            Next = wire.Next,
+        };
+
+    private static Person From(Wire.State.Types.Person wire) =>
+        new(
+            wire.Name,
+            (PersonStanding)wire.Standing,
+            wire.Since,
+            wire.IsHost,
+            wire.IsMuted,
+            wire.HasHandUp,
+            (MediaKinds)wire.Sends,
+            wire.IsAttended
+        )
+        {
+            ReadsFrom = wire.ReadsFrom,
+            Device = wire.Device,
+            IsAdmin = wire.IsAdmin,
+            ComesMuted = wire.ComesMuted,
+            ReadsAfterEnd = wire.ReadsAfterEnd,
+            IsGuest = wire.IsGuest,
+            IsInvited = wire.IsInvited,
+            IsOnStage = wire.IsOnStage,
+            Zone = wire.HasZone ? wire.Zone : null,
+            Server = wire.Server is { } server ? From(server) : null,
+        };
+}

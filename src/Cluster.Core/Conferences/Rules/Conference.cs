@@ -1,0 +1,387 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>
+/// The state of one conference, and how events change it. <see cref="ConferenceRules"/> decides which events a command
+/// causes. It uses no actor, clock or database.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. A conference that has ended can be scheduled again, which begins a new <i>meeting</i> under the
+/// same name. No user can read the chat of an earlier meeting.
+/// </remarks>
+internal sealed class Conference : IRoomRules
+{
+    /// <summary>The maximum number of participants who are present.</summary>
+    public const int PeopleMax = 1_000;
+
+    /// <summary>The maximum number of users who wait to be admitted.</summary>
+    public const int WaitingMax = 1_000;
+
+    /// <summary>
+    /// The maximum number of users whom a conference remembers. Beyond it, the longest absent are forgotten.
+    /// </summary>
+    public const int KnownMax = 5_000;
+
+    private readonly ConferencePeople _participants = new();
+    private ConferencePlan _plan = new();
+    private string? _createdBy;
+    private bool _hasEnded;
+    private bool _isPinned;
+    private long _meetingFrom;
+    private long _linkGeneration;
+    private MediaPlace _media = MediaPlace.None;
+
+    public int Members => _participants.Here;
+
+    public ConferencePlan Plan => _plan;
+
+    /// <summary>The users whom the conference knows. Other classes must only read them.</summary>
+    public ConferencePeople People => _participants;
+
+    /// <summary>Whether the conference has been created.</summary>
+    public bool Exists => _createdBy is not null;
+
+    /// <inheritdoc cref="ConferenceState.LinkGeneration" />
+    public long LinkGeneration => _linkGeneration;
+
+    /// <summary>Whether a host has opened the conference.</summary>
+    public bool IsStarted { get; private set; }
+
+    /// <summary>Whether users who were not admitted before are kept out.</summary>
+    public bool IsLocked { get; private set; }
+
+    /// <summary>
+    /// The conference's media server. With media relays this is its home server, and participants may use others.
+    /// </summary>
+    public MediaPlace Media => _media;
+
+    /// <summary>Whether any participant uses a media server other than the home server.</summary>
+    public bool IsSpread => _participants.Servers.Any(incarnationId => incarnationId != _media.Life);
+
+    /// <summary>Whether the conference has ended. A host may schedule it again.</summary>
+    public bool HasEnded => _hasEnded;
+
+    /// <summary>Whether a host has asked that the media room not be moved unless it must be.</summary>
+    public bool IsPinned => _isPinned;
+
+    /// <summary>
+    /// Whether the conference needs a media server: a participant is present, and the plan allows media.
+    /// </summary>
+    public bool WantsMedia => Members > 0 && _plan.Media != MediaKinds.None;
+
+    /// <summary>
+    /// The users who are dropped once they are no longer seen: those who joined over a connection, and those who wait.
+    /// </summary>
+    public IEnumerable<string> Attended =>
+        _participants
+            .All.Where(p =>
+                p is { Standing: PersonStanding.Here, IsAttended: true } or { Standing: PersonStanding.Waiting }
+            )
+            .Select(p => p.Name);
+
+    /// <summary>Returns a user's record, or null if the conference does not know the user.</summary>
+    public Person? Find(string user) => _participants.Find(user);
+
+    /// <summary>Returns a user's record, or a blank record if the conference does not know the user.</summary>
+    public Person Of(string user) => _participants.Find(user) ?? new Person(user);
+
+    public bool IsCreator(string user) => user == _createdBy;
+
+    /// <summary>Returns whether the conference exists and the command's user is a host or an administrator.</summary>
+    public bool Leads(RoomCommand command) => _createdBy is not null && (command.IsAdmin || Of(command.User).IsHost);
+
+    /// <inheritdoc cref="ConferenceState.ServerOf" />
+    public MediaPlace? ServerOf(string user) => _media.For(Find(user));
+
+    /// <summary>Returns whether the conference needs a room on the media server of a node incarnation.</summary>
+    public bool Uses(long incarnationId) =>
+        incarnationId == _media.Life || _participants.Servers.Contains(incarnationId);
+
+    public long JoinedSeq(string user) =>
+        Of(user) is { Standing: PersonStanding.Here } participant ? participant.Since : 0;
+
+    /// <summary>Returns the sequence number of the first event that a user may read.</summary>
+    /// <remarks>
+    /// Snapshots of 0.2.0 do not record admissions, so in a conference with a lobby the join is used instead.
+    /// </remarks>
+    public long ReadsFrom(string user) =>
+        Math.Max(
+            _meetingFrom,
+            Of(user) switch
+            {
+                { ReadsFrom: > 0 } admitted => admitted.ReadsFrom,
+                var participant => _plan.HasLobby && user != _createdBy ? Math.Max(1, participant.Since) : 1,
+            }
+        );
+
+    public bool ReadsAfterEnd(string user) => _hasEnded && Of(user).ReadsAfterEnd;
+
+    public RoomDecision Decide(RoomCommand command, long nowUnixMs) =>
+        Webinar.Mark(ConferenceRules.Decide(this, command, nowUnixMs), _plan, Of);
+
+    /// <summary>Applies an event, and returns how it changes users' room lists.</summary>
+    public IReadOnlyList<MemberChange> Apply(RoomEvent roomEvent, long seq)
+    {
+        var isReschedule = roomEvent is ConferenceEvent.Scheduled && _createdBy is not null && !_hasEnded;
+        var affectedUsers = roomEvent is ConferenceEvent.Did { Act: ConferenceAct.End } ? _participants.Listed() : null;
+        if (isReschedule)
+            _plan = ((ConferenceEvent.Scheduled)roomEvent).Plan;
+        else
+            UpdateState(roomEvent, seq);
+        return roomEvent switch
+        {
+            ConferenceEvent.Scheduled => isReschedule
+                ? []
+                : [.. _participants.All.Select(participant => ListEntryOf(participant.Name))],
+            ConferenceEvent.Did { Act: ConferenceAct.Invite } did => [new MemberChange(did.Whom, 0)],
+            ConferenceEvent.Did { Act: ConferenceAct.End } => [MemberChange.Gone("") with { Affected = affectedUsers }],
+            ConferenceEvent.Did { Act: ConferenceAct.Remove or ConferenceAct.Host or ConferenceAct.Unhost } did
+                when !_hasEnded => [ListEntryOf(did.Whom)],
+            ErasedEvent { UpTo: 0 } => [MemberChange.Gone(roomEvent.User)],
+            CreatedEvent or JoinedEvent => [ListEntryOf(roomEvent.User)],
+            LeftEvent when !_hasEnded => [ListEntryOf(roomEvent.User)],
+            _ => [],
+        };
+    }
+
+    /// <summary>
+    /// Returns the entry in a user's room list, which has the conference while the user is present or a host.
+    /// </summary>
+    private MemberChange ListEntryOf(string user) =>
+        Of(user) is var participant && (participant.Standing == PersonStanding.Here || participant.IsHost)
+            ? new MemberChange(user, participant.Since, participant.IsHost ? RoomRole.Owner : RoomRole.Member)
+            : MemberChange.Gone(user);
+
+    private void UpdateState(RoomEvent roomEvent, long seq)
+    {
+        switch (roomEvent)
+        {
+            case ConferenceEvent.Scheduled(var user, var plan):
+                if (_hasEnded)
+                    Reopen(seq);
+                _createdBy = user;
+                _plan = plan;
+                _participants.Set(new Person(user, PersonStanding.Welcome, seq, IsHost: true));
+                break;
+            case CreatedEvent created:
+                _createdBy = created.User;
+                _participants.Set(
+                    new Person(created.User, PersonStanding.Here, seq, IsHost: true, IsAttended: created.IsAttended)
+                    {
+                        Device = created.Device,
+                        IsAdmin = created.IsAdmin,
+                    }
+                );
+                break;
+            case JoinedEvent joined:
+                var arrived = WithReadStart(Of(joined.User), seq).As(PersonStanding.Here, seq);
+                _participants.Set(
+                    arrived with
+                    {
+                        IsAttended = joined.IsAttended,
+                        Device = joined.Device,
+                        IsAdmin = joined.IsAdmin,
+                    }
+                );
+                break;
+            case ConferenceEvent.Waits waits:
+                _participants.Set(Of(waits.User).As(PersonStanding.Waiting, seq) with { IsGuest = waits.IsGuest });
+                break;
+            case LeftEvent(var user) when Of(user) is { Standing: PersonStanding.Waiting, IsHost: false }:
+                _participants.Forget(user);
+                break;
+            case LeftEvent left:
+                var leaver = Of(left.User);
+                var needsNewAdmission = leaver.IsGuest && !left.IsReplaced;
+                _participants.Set(leaver.As(needsNewAdmission ? PersonStanding.None : PersonStanding.Welcome, seq));
+                if (Members == 0 && !left.IsReplaced)
+                    ForgetAdmittedGuests();
+                break;
+            case ConferenceEvent.Did did:
+                ApplyAction(did, seq);
+                break;
+            case ErasedEvent erased:
+                ApplyErasure(erased);
+                break;
+            case ConferenceEvent.Placed(var media):
+                _media = media;
+                foreach (var participant in _participants.All.Where(p => p.Server is not null).ToList())
+                    _participants.Set(participant with { Server = null });
+                break;
+            case ConferenceEvent.Assigned("", _, var home):
+                _media = home;
+                break;
+            case ConferenceEvent.Assigned(var user, var zone, var server):
+                _participants.Set(Of(user) with { Zone = zone, Server = server });
+                break;
+            default:
+                break; // Messages and their deletion change no state here.
+        }
+    }
+
+    IRoomState? IRoomRules.StateFor(string user) => StateFor(user);
+
+    /// <inheritdoc cref="IRoomRules.StateFor(string)" />
+    public ConferenceState? StateFor(string user) => MaySeeState(user) ? ToState(_participants.All) : null;
+
+    public IRoomState? StateFor(string user, StatePart part)
+    {
+        if (!MaySeeState(user))
+            return null;
+        if (part.IsOwn)
+            return ToState(Find(user) is { } own ? [own] : []);
+        var shown = _participants
+            .All.Where(participant =>
+                participant is { IsHost: true } or { Standing: PersonStanding.Here or PersonStanding.Waiting }
+            )
+            .Where(participant => user.Length == 0 || participant.Name == user || Webinar.IsListed(_plan, participant));
+        if (part.After is not { } after)
+            return ToState(shown);
+        var (page, next) = ConferenceState.PageOf(shown, after);
+        return ToState(page) with { Next = next };
+    }
+
+    public RoomSnapshot Save(IReadOnlyList<ClientCommands> clients) =>
+        new(_createdBy, [], clients, _createdBy is null ? null : ToState(_participants.All));
+
+    public void Restore(RoomSnapshot snapshot)
+    {
+        if (snapshot.State is not ConferenceState state)
+            return;
+        _createdBy = state.MadeBy;
+        _plan = state.Plan;
+        IsStarted = state.IsStarted;
+        IsLocked = state.IsLocked;
+        _hasEnded = state.HasEnded;
+        _media = state.Media;
+        _isPinned = state.IsPinned;
+        _meetingFrom = state.MeetingFrom;
+        _linkGeneration = state.LinkGeneration;
+        foreach (var participant in state.People)
+            _participants.Set(participant);
+    }
+
+    /// <summary>Returns whether a user may see the state. The empty name is the application itself.</summary>
+    private bool MaySeeState(string user) =>
+        _createdBy is not null
+        && (user.Length == 0 || Of(user) is { Standing: PersonStanding.Here } or { IsHost: true });
+
+    private ConferenceState ToState(IEnumerable<Person> participants) =>
+        new(_createdBy!, _plan, IsStarted, IsLocked, _hasEnded, [.. participants.OrderBy(p => p.Since)], _media)
+        {
+            IsPinned = _isPinned,
+            MeetingFrom = _meetingFrom,
+            LinkGeneration = _linkGeneration,
+        };
+
+    /// <summary>
+    /// Records from which event a joining user may read. That is the join if the user was waiting, or if it is their
+    /// first join to a conference with a lobby that they did not create.
+    /// </summary>
+    private Person WithReadStart(Person participant, long seq)
+    {
+        var isFirstJoinPastLobby = _plan.HasLobby && participant.ReadsFrom == 0 && participant.Name != _createdBy;
+        return participant.Standing == PersonStanding.Waiting || isFirstJoinPastLobby
+            ? participant with
+            {
+                ReadsFrom = seq,
+            }
+            : participant;
+    }
+
+    /// <summary>Begins a new meeting. Only the hosts carry over into it.</summary>
+    private void Reopen(long seq)
+    {
+        var hosts = _participants.All.Where(participant => participant.IsHost).Select(host => host.Name).ToList();
+        _participants.Clear();
+        foreach (var host in hosts)
+            _participants.Set(new Person(host, PersonStanding.Welcome, seq, IsHost: true));
+        _meetingFrom = seq;
+        _hasEnded = IsStarted = IsLocked = _isPinned = false;
+    }
+
+    /// <summary>
+    /// Forgets the guests who were admitted but have not joined. An admission lapses when the conference becomes empty.
+    /// </summary>
+    private void ForgetAdmittedGuests()
+    {
+        var admitted = _participants.All.Where(participant =>
+            participant is { IsGuest: true, Standing: PersonStanding.Welcome }
+        );
+        foreach (var guest in admitted.ToList())
+            _participants.Forget(guest.Name);
+    }
+
+    /// <summary>
+    /// Drops an erased user's record. A removal is a ban, and is kept. If the id's next owner is already in the
+    /// conference, only their read access is limited.
+    /// </summary>
+    private void ApplyErasure(ErasedEvent erased)
+    {
+        var participant = Of(erased.User);
+        if (erased.User == _createdBy)
+            _createdBy = "";
+        if (erased.UpTo > 0)
+            _participants.Set(participant with { ReadsFrom = erased.UpTo + 1 });
+        else if (participant.Standing == PersonStanding.Removed)
+            _participants.Set(new Person(participant.Name, participant.Standing, participant.Since));
+        else
+            _participants.Forget(participant.Name);
+    }
+
+    private void ApplyAction(ConferenceEvent.Did did, long seq)
+    {
+        var target = Of(did.Whom);
+        switch (did.Act)
+        {
+            case ConferenceAct.Start:
+                IsStarted = true;
+                break;
+            case ConferenceAct.End:
+                _hasEnded = true;
+                foreach (var participant in _participants.All.Where(p => p.Standing != PersonStanding.Removed).ToList())
+                {
+                    var mayRead = participant.IsGuest
+                        ? participant.Standing == PersonStanding.Here
+                        : participant.Standing != PersonStanding.Waiting;
+                    var after =
+                        participant.Standing == PersonStanding.Welcome
+                            ? participant
+                            : participant.As(PersonStanding.Welcome, seq);
+                    _participants.Set(after with { ReadsFrom = ReadsFrom(participant.Name), ReadsAfterEnd = mayRead });
+                }
+                break;
+            case ConferenceAct.Lock or ConferenceAct.Unlock:
+                IsLocked = did.Act == ConferenceAct.Lock;
+                break;
+            case ConferenceAct.Pin or ConferenceAct.Unpin:
+                _isPinned = did.Act == ConferenceAct.Pin;
+                break;
+            case ConferenceAct.RevokeLinks:
+                _linkGeneration = seq;
+                break;
+            case ConferenceAct.Invite when target.Standing == PersonStanding.Welcome:
+                _participants.Set(target with { IsInvited = true });
+                break;
+            case ConferenceAct.Admit or ConferenceAct.Invite:
+                var admitted =
+                    _plan.HasLobby || target.IsGuest ? target with { ReadsFrom = seq } : WithReadStart(target, seq);
+                _participants.Set(
+                    admitted.As(PersonStanding.Welcome, seq) with
+                    {
+                        IsInvited = did.Act == ConferenceAct.Invite,
+                    }
+                );
+                break;
+            case ConferenceAct.Remove:
+                _participants.Set(target.As(PersonStanding.Removed, seq));
+                break;
+            default:
+                _participants.Set(target.After(did, _plan));
+                break;
+        }
+    }
+}

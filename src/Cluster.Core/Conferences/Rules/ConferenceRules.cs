@@ -1,0 +1,158 @@
+using System.Diagnostics;
+using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>
+/// Decides which events a command causes in a <see cref="Conference"/>, or why it is rejected. The rules only read the
+/// conference.
+/// </summary>
+/// <remarks>Joins are decided by <see cref="JoinRules"/>, and actions by <see cref="ConferenceActs"/>.</remarks>
+internal static class ConferenceRules
+{
+    private static RoomDecision NoChange => default;
+
+    public static RoomDecision Decide(Conference conference, RoomCommand command, long nowUnixMs) =>
+        command switch
+        {
+            ConferenceCommand.Schedule schedule => DecideSchedule(conference, schedule),
+            CreateCommand create => DecideCreate(conference, create),
+            LeaveCommand or ConferenceCommand.Lose => DecideLeave(conference, command),
+            ConferenceCommand.Place place => DecidePlace(conference, place.Media),
+            ConferenceCommand.Assign assign => DecideAssign(conference, assign),
+            DeleteCommand delete => DecideDelete(conference, delete),
+            EraseCommand erase => RoomDecision.Of([.. ErasureEvents(conference, erase)]),
+            JoinCommand join when JoinRules.HasRevokedLink(conference, join) => RoomRefusal.LinkRevoked,
+
+            // Only the commands above still work after the end.
+            _ when conference.HasEnded => RoomRefusal.Ended,
+            ConferenceCommand.Reschedule reschedule => DecideReschedule(conference, reschedule),
+            JoinCommand join => JoinRules.Decide(conference, join, nowUnixMs),
+            SayCommand say => DecideSay(conference, say),
+            ConferenceCommand.Do act => ConferenceActs.Decide(conference, act),
+            _ => throw new UnreachableException($"No rule for {command}."),
+        };
+
+    private static RoomDecision DecideSchedule(Conference conference, ConferenceCommand.Schedule schedule)
+    {
+        var reopens = schedule.MayReopen && conference.HasEnded && conference.Leads(schedule);
+        if (conference.Exists && !reopens)
+            return RoomRefusal.RoomExists;
+        return new ConferenceEvent.Scheduled(schedule.User, schedule.Plan);
+    }
+
+    private static RoomDecision DecideCreate(Conference conference, CreateCommand create)
+    {
+        if (conference.Exists)
+            return RoomRefusal.RoomExists;
+        return new CreatedEvent(create.User)
+        {
+            IsAttended = create.IsAttended,
+            Device = create.Device,
+            IsAdmin = create.IsAdmin,
+        };
+    }
+
+    private static RoomDecision DecideLeave(Conference conference, RoomCommand command)
+    {
+        var participant = conference.Of(command.User);
+        var declinesInvitation = command is LeaveCommand && participant.IsInvited && !conference.HasEnded;
+        if (declinesInvitation || participant.Standing is PersonStanding.Here or PersonStanding.Waiting)
+            return new LeftEvent(command.User);
+        return NoChange;
+    }
+
+    private static RoomDecision DecidePlace(Conference conference, MediaPlace place)
+    {
+        var isSameServer = place.Life != 0 && place.Life == conference.Media.Life;
+        if (!conference.Exists || place == conference.Media || isSameServer)
+            return NoChange;
+        return new ConferenceEvent.Placed(place);
+    }
+
+    private static RoomDecision DecideAssign(Conference conference, ConferenceCommand.Assign assign)
+    {
+        var server = assign.Server;
+        if (!conference.Media.HasRelays)
+            return NoChange;
+
+        // An assignment without a user sets the conference's home server.
+        if (assign.User.Length == 0)
+            return server.Life == conference.Media.Life ? NoChange : new ConferenceEvent.Assigned("", "", server);
+
+        // A rejection is stored only once, although the figures in its reason change with each attempt.
+        var participant = conference.Of(assign.User);
+        var isFirstRejection = participant.NeedsServer && server.Reason.Length > 0;
+        var isUnchanged = participant.Server?.Life == server.Life && !isFirstRejection;
+        if (participant.Standing != PersonStanding.Here || isUnchanged)
+            return NoChange;
+        return new ConferenceEvent.Assigned(assign.User, assign.Zone, server)
+        {
+            IsMove = participant.Server is not null,
+        };
+    }
+
+    private static RoomDecision DecideDelete(Conference conference, DeleteCommand delete)
+    {
+        var hasHostRights = conference.Leads(delete);
+        if (!hasHostRights && conference.JoinedSeq(delete.User) == 0 && !conference.ReadsAfterEnd(delete.User))
+            return RoomRefusal.NotInRoom;
+        if (delete.Original is not { IsDeleted: false } message)
+            return RoomRefusal.NoSuchMessage;
+        if (!delete.IsAdmin && delete.Of < conference.ReadsFrom(delete.User))
+            return RoomRefusal.NoSuchMessage;
+        if (message.User != delete.User && !hasHostRights)
+            return RoomRefusal.NotHost;
+        return new DeletedEvent(delete.User, delete.Of);
+    }
+
+    private static RoomDecision DecideReschedule(Conference conference, ConferenceCommand.Reschedule reschedule)
+    {
+        if (!conference.Leads(reschedule))
+            return conference.JoinedSeq(reschedule.User) > 0 ? RoomRefusal.NotHost : RoomRefusal.NotInRoom;
+        if (reschedule.Starts == conference.Plan.Starts)
+            return NoChange;
+        return new ConferenceEvent.Scheduled(reschedule.User, conference.Plan with { Starts = reschedule.Starts });
+    }
+
+    private static RoomDecision DecideSay(Conference conference, SayCommand say)
+    {
+        if (say is { Text.Length: > ChatRoom.TextCharactersMax })
+            return RoomRefusal.TextTooLong;
+        var mayPost = say.IsSystem ? conference.Exists : conference.JoinedSeq(say.User) > 0;
+        if (!mayPost)
+            return RoomRefusal.NotInRoom;
+        return say.ToEvent();
+    }
+
+    /// <summary>Returns the events that erase a user, except for what already belongs to the id's next owner.</summary>
+    /// <remarks>
+    /// The leave and the changes of hosts come first and as ordinary events, because clients of older releases skip the
+    /// <see cref="ErasedEvent"/>.
+    /// </remarks>
+    private static IEnumerable<RoomEvent> ErasureEvents(Conference conference, EraseCommand erase)
+    {
+        var user = erase.User;
+        var participant = conference.Of(user);
+        var hasNextOwner =
+            erase.KeepsMembership(conference.JoinedSeq(user)) || erase.Keeps(Gains.Invitation | Gains.Host);
+        if (!hasNextOwner && participant.Standing is PersonStanding.Here or PersonStanding.Waiting)
+            yield return new LeftEvent(user);
+        if (participant.IsHost && !erase.Keeps(Gains.Host))
+        {
+            var successor = conference.People.SuccessorOf(user, conference.HasEnded);
+            if (successor is { IsHost: false })
+                yield return new ConferenceEvent.Did("", ConferenceAct.Host, successor.Name, MediaKinds.None);
+            if (successor is not null || !hasNextOwner)
+                yield return new ConferenceEvent.Did("", ConferenceAct.Unhost, user, MediaKinds.None);
+        }
+
+        var isKnown = conference.Find(user) is not null;
+        if (!hasNextOwner && (isKnown || conference.IsCreator(user)))
+            yield return new ErasedEvent(user);
+        if (hasNextOwner && conference.Plan.HasLobby && isKnown && conference.ReadsFrom(user) <= erase.UpTo)
+            yield return new ErasedEvent(user, erase.UpTo);
+    }
+}

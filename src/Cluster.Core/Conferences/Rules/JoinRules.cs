@@ -1,0 +1,111 @@
+using ActorCluster.ChatRooms;
+using ActorCluster.Rooms;
+
+namespace ActorCluster.Conferences;
+
+/// <summary>
+/// Decides whether a user who joins a <see cref="Conference"/> is admitted, must wait, or is rejected.
+/// </summary>
+internal static class JoinRules
+{
+    /// <summary>
+    /// The number of hosts who can still join when a conference has <see cref="Conference.PeopleMax"/> participants.
+    /// </summary>
+    private const int HostsBeyondMax = 100;
+
+    /// <summary>
+    /// Returns whether a guest joins with a link that is no longer valid. A guest who is present may keep using a
+    /// revoked link.
+    /// </summary>
+    public static bool HasRevokedLink(Conference conference, JoinCommand join) =>
+        join.GuestLink is { } generation
+        && (!conference.Exists || (generation != conference.LinkGeneration && conference.JoinedSeq(join.User) == 0));
+
+    public static RoomDecision Decide(Conference conference, JoinCommand join, long nowUnixMs)
+    {
+        if (!conference.Exists)
+            return new CreatedEvent(join.User)
+            {
+                IsAttended = join.IsAttended,
+                Device = join.Device,
+                IsAdmin = join.IsAdmin,
+            };
+
+        var participant = conference.Of(join.User);
+        if (participant.Standing == PersonStanding.Here)
+            return Rejoin(conference, join, participant);
+        if (participant.Standing == PersonStanding.Removed && !join.IsAdmin)
+            return RoomRefusal.Removed;
+
+        var plan = conference.Plan;
+        var isGuest = join.GuestLink is not null;
+        var hasHostRights = conference.Leads(join);
+        var needsAdmission =
+            (participant.Standing is PersonStanding.None or PersonStanding.Waiting && !hasHostRights)
+            || (isGuest && !participant.IsGuest);
+        var isOpen =
+            conference.IsStarted || plan.Starts is not { } starts || nowUnixMs >= starts.ToUnixTimeMilliseconds();
+        if (needsAdmission && conference.IsLocked)
+            return RoomRefusal.Locked;
+        if (needsAdmission && (plan.HasLobby || isGuest || !isOpen))
+            return Wait(conference, participant, isGuest) with { Starts = isOpen ? null : plan.Starts };
+
+        var capacity = hasHostRights ? Conference.PeopleMax + HostsBeyondMax : plan.PeopleMax;
+        if (conference.Members >= capacity)
+            return RoomRefusal.RoomFull;
+        return Admit(conference, join, participant);
+    }
+
+    /// <summary>
+    /// Decides the join of a user who is present. A join from another device replaces the previous one; any other
+    /// changes nothing.
+    /// </summary>
+    private static RoomDecision Rejoin(Conference conference, JoinCommand join, Person participant)
+    {
+        var isOtherDevice = join.Device != 0 && participant.Device != 0 && join.Device != participant.Device;
+        if (!isOtherDevice)
+            return new(null, KnownSeq: participant.Since);
+        return Admit(conference, join, participant) with { First = new LeftEvent(join.User) { IsReplaced = true } };
+    }
+
+    private static RoomDecision Admit(Conference conference, JoinCommand join, Person participant)
+    {
+        List<RoomEvent> followUps = [];
+        if (join.IsAdmin && !participant.IsHost)
+            followUps.Add(new ConferenceEvent.Did("", ConferenceAct.Host, join.User, MediaKinds.None));
+
+        // A user who is on stage is changing devices, and stays on stage.
+        if (participant.IsOnStage)
+            followUps.Add(new ConferenceEvent.Did("", ConferenceAct.Stage, join.User, MediaKinds.None));
+        var wasMuted = participant.IsMuted || participant.ComesMuted;
+        if (wasMuted && (join.IsAdmin || Webinar.MaySend(conference.Plan, participant)))
+            followUps.Add(new ConferenceEvent.Did("", ConferenceAct.Mute, join.User, MediaKinds.None));
+
+        var joined = new JoinedEvent(join.User)
+        {
+            IsAttended = join.IsAttended,
+            Device = join.Device,
+            IsAdmin = join.IsAdmin,
+        };
+        return new(joined) { Then = followUps };
+    }
+
+    /// <summary>Makes the user wait for a host or for the start.</summary>
+    /// <remarks>
+    /// No participant takes over while the hosts are absent, because a lobby exists to keep admission with the hosts.
+    /// </remarks>
+    private static RoomDecision Wait(Conference conference, Person participant, bool isGuest)
+    {
+        var isWaiting = participant.Standing == PersonStanding.Waiting;
+        if (!isWaiting && conference.People.Waiting >= Conference.WaitingMax)
+            return RoomRefusal.RoomFull;
+        var waits = isWaiting ? null : new ConferenceEvent.Waits(participant.Name) { IsGuest = isGuest };
+        var needsHost = conference.Plan.HasLobby || isGuest;
+        return new(waits, RoomRefusal.Waiting)
+        {
+            IsHostAway =
+                needsHost
+                && !conference.People.All.Any(other => other is { IsHost: true, Standing: PersonStanding.Here }),
+        };
+    }
+}

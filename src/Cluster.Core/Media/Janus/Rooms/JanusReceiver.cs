@@ -1,0 +1,201 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace ActorCluster.Media.Janus;
+
+/// <summary>The peer connection over which a participant receives.</summary>
+internal sealed class JanusReceiver(JanusRoom room, string user, Candidates candidates)
+    : JanusEnd(room, user, MediaWay.Receiving, candidates)
+{
+    /// <summary>
+    /// The delays before a change of size is repeated. Janus asks the sender for a key frame only once, and Chromium
+    /// ignores a request within 300 ms of the previous one.
+    /// </summary>
+    private static readonly int[] s_resizeRetryDelaysMs = [500, 1_000, 2_000];
+
+    /// <summary>For each <c>mid</c>, whether Janus has reported that it forwards the small picture.</summary>
+    private readonly ConcurrentDictionary<string, bool> _forwardsSmall = new(StringComparer.Ordinal);
+
+    private bool _awaitsAnswer;
+    private long _resizeVersion;
+
+    /// <summary>
+    /// The size that was requested for each section. It is always requested for a new section, because Janus reuses
+    /// sections that have ended.
+    /// </summary>
+    private ImmutableDictionary<ReceivedSection, bool> _isSmall = [];
+
+    /// <summary>The sections that the participant receives while the connection exists.</summary>
+    public ImmutableArray<ReceivedSection> Sections { get; private set; } = [];
+
+    /// <summary>Sets the complete list of streams that the participant receives.</summary>
+    /// <param name="wanted">Each stream with the node incarnation from which it comes; 0 for this server.</param>
+    /// <param name="cancel">Stops the wait.</param>
+    public async Task<MediaOffer> SubscribeAsync(
+        IReadOnlyDictionary<MediaStream, long> wanted,
+        CancellationToken cancel
+    )
+    {
+        if (wanted.Count > MediaStream.ReceivedMax)
+            throw MediaStream.TooMany(wanted.Count);
+        var offer = new MediaOffer(null, IsNew: false, []);
+        await InTurnAsync(
+                async () => offer = await UpdateSubscriptionAsync(wanted, cancel).ConfigureAwait(false),
+                cancel
+            )
+            .ConfigureAwait(false);
+        return offer;
+    }
+
+    /// <summary>Requests the small picture for these senders' cameras, and the large picture for all others.</summary>
+    /// <returns>The number of sections that now carry a small picture.</returns>
+    public async Task<int> ChooseSmallAsync(IReadOnlyCollection<string> senders, CancellationToken cancel)
+    {
+        await InTurnAsync(
+                async () =>
+                {
+                    var wanted = Sections
+                        .Where(IsSimulcast)
+                        .ToImmutableDictionary(section => section, section => senders.Contains(section.Stream.Person));
+                    var changed = wanted.Except(_isSmall).Select(section => (section.Key.Mid, section.Value)).ToList();
+                    if (Handle is { } handle && changed.Count > 0)
+                    {
+                        await handle.AskAsync(VideoRoom.Resize(changed), cancel).ConfigureAwait(false);
+                        _ = RetryResizeAsync(handle, ++_resizeVersion);
+                    }
+                    _isSmall = wanted;
+                },
+                cancel
+            )
+            .ConfigureAwait(false);
+        return _isSmall.Count(section => section.Value);
+    }
+
+    /// <summary>Handles a plugin event about this connection.</summary>
+    public void Hear(JsonElement data)
+    {
+        if (data.Text("mid") is { } mid && data.Member("substream").ValueKind == JsonValueKind.Number)
+            _forwardsSmall[mid] = data.Number("substream") == 0;
+    }
+
+    public Task AnswerAsync(string answer, CancellationToken cancel)
+    {
+        var sdp = SessionDescription.Read(answer, Candidates);
+        return InTurnAsync(
+            async () =>
+            {
+                if (Handle is not { } handle || !_awaitsAnswer)
+                    throw new MediaException(
+                        MediaFailure.NotThere,
+                        $"No offer awaits an answer of {Person}. Choose streams again to get one."
+                    );
+                await handle.AskAsync(VideoRoom.Start(), "answer", sdp.Text, cancel).ConfigureAwait(false);
+                _awaitsAnswer = false;
+            },
+            cancel
+        );
+    }
+
+    private async Task<MediaOffer> UpdateSubscriptionAsync(
+        IReadOnlyDictionary<MediaStream, long> wanted,
+        CancellationToken cancel
+    )
+    {
+        var chosen = wanted.Select(stream => SourceOf(stream.Key, stream.Value)).OfType<FeedStream>().ToList();
+        if (chosen.Count == 0)
+        {
+            await EndAsync().ConfigureAwait(false);
+            Sections = [];
+            return CreateOffer(null, isNew: false);
+        }
+
+        // An unanswered offer would block all later ones, so the connection is replaced.
+        if (Handle is not { } existing || _awaitsAnswer)
+        {
+            var joined = await BeginAsync(handle => handle.AskAsync(Room.Plugin.Subscribe(chosen), cancel), cancel)
+                .ConfigureAwait(false);
+            return ApplyReply(joined, joined.NewSdp(), isNew: true);
+        }
+
+        var removedMids = Sections
+            .Where(section => !chosen.Contains(section.Source))
+            .Select(section => section.Mid)
+            .ToList();
+        var added = chosen.Except(Sections.Select(section => section.Source)).ToList();
+        if (removedMids.Count + added.Count == 0)
+            return CreateOffer(null, isNew: false);
+        var updated = await existing.AskAsync(VideoRoom.Update(added, removedMids), cancel).ConfigureAwait(false);
+        return ApplyReply(updated, updated.Sdp, isNew: false);
+    }
+
+    private MediaOffer ApplyReply(JanusMessage reply, string? sdp, bool isNew)
+    {
+        if (sdp is not null)
+            Sections = ReceivedSection.ReadAll(reply.Data);
+        if (isNew)
+        {
+            _isSmall = [];
+            _forwardsSmall.Clear();
+        }
+        _awaitsAnswer = sdp is not null;
+        return CreateOffer(sdp, isNew);
+    }
+
+    /// <summary>
+    /// Repeats a choice of sizes that has had no effect. A size that the sender starts later begins with a key frame
+    /// anyway.
+    /// </summary>
+    private async Task RetryResizeAsync(JanusHandle handle, long version)
+    {
+        try
+        {
+            foreach (var pause in s_resizeRetryDelaysMs)
+            {
+                await Task.Delay(pause).ConfigureAwait(false);
+                using var limit = new CancellationTokenSource(MediaTimes.CallMax);
+                await InTurnAsync(
+                        () =>
+                        {
+                            var wrong = _isSmall
+                                .Select(section => (section.Key.Mid, IsSmall: section.Value))
+                                .Where(section =>
+                                    _forwardsSmall.TryGetValue(section.Mid, out var isSmall)
+                                    && isSmall != section.IsSmall
+                                )
+                                .ToList();
+                            var isCurrent = Handle == handle && version == _resizeVersion;
+                            return isCurrent && wrong.Count > 0
+                                ? handle.AskAsync(VideoRoom.Resize(wrong), limit.Token)
+                                : Task.CompletedTask;
+                        },
+                        limit.Token
+                    )
+                    .ConfigureAwait(false);
+            }
+        }
+        catch (Exception cause) when (cause is MediaException or OperationCanceledException)
+        {
+            // The connection has ended, and the browser opens another.
+        }
+    }
+
+    /// <summary>
+    /// Finds a stream in Janus; null if it is not available. A sender with a new connection is left out until media
+    /// flow over it, because they will never flow over the previous one again.
+    /// </summary>
+    private FeedStream? SourceOf(MediaStream stream, long origin)
+    {
+        if (origin != 0)
+            return Room.Incoming.Find(stream, origin);
+        return Room.Feeds.Streams.TryGetValue(stream, out var sent) && Room.People.Has(sent.Feed) ? sent : null;
+    }
+
+    private bool IsSimulcast(ReceivedSection section) =>
+        RemotePublisher.Is(section.Source.Feed)
+            ? Room.Incoming.IsSimulcast(section.Source)
+            : Room.People.Find(section.Stream.Person)?.Sender.FormatOf(section.Stream.Kind).IsSimulcast == true;
+
+    private MediaOffer CreateOffer(string? sdp, bool isNew) =>
+        new(sdp, isNew, [.. Sections.Select(section => new MediaSection(section.Mid, section.Stream))]);
+}
