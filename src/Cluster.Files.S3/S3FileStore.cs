@@ -9,13 +9,14 @@ using Amazon.S3.Model;
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Keeps each object in a bucket. It sends from memory, a part at a time, so that the SDK can sign and repeat each request.
+/// Stores objects in an S3 bucket. It buffers one part at a time in memory, so that the AWS SDK can sign and retry each
+/// request.
 /// </summary>
 internal sealed class S3FileStore : IListedFileStore, IDisposable
 {
     private const int PartBytes = 8 << 20;
-    private const string Impostor =
-        "It has answered with success, but not as S3 does. A proxy or a firewall may be in the way.";
+    private const string NotS3Message =
+        "The server reported success, but its response is not that of S3. A proxy or a firewall may be in the way.";
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
@@ -62,9 +63,9 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             else
                 await WriteWholeAsync(_prefix + key, content, length, cancel).ConfigureAwait(false);
         }
-        catch (AmazonS3Exception vague) when (vague.ErrorCode == "InternalError")
+        catch (AmazonS3Exception cause) when (cause.ErrorCode == "InternalError")
         {
-            throw new IOException("Its server reports an internal error, as some do when the bucket is full.", vague);
+            throw new IOException("Its server reports an internal error, as some do when the bucket is full.", cause);
         }
     }
 
@@ -79,18 +80,19 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                 ByteRange = new(offset, offset + length - 1),
             };
             var response = await _client.GetObjectAsync(request, cancel).ConfigureAwait(false);
-            var isPart = response.HttpStatusCode == HttpStatusCode.PartialContent;
+            var isPartial = response.HttpStatusCode == HttpStatusCode.PartialContent;
 
-            // A web server's static page has an ETag and ranges too. A user's file may be HTML, but a marker is not.
-            var isPage =
-                (!isPart && string.IsNullOrEmpty(response.ETag))
+            // A web server's static page also has an ETag and supports ranges. A user's file may be HTML, but a marker
+            // never is.
+            var isWebPage =
+                (!isPartial && string.IsNullOrEmpty(response.ETag))
                 || (!GuardedFileStore.IsOfFile(key) && response.Headers.ContentType?.Split(';')[0] == "text/html");
-            if (!isPage && (isPart || offset == 0))
+            if (!isWebPage && (isPartial || offset == 0))
                 return response.ResponseStream;
             response.Dispose();
-            throw new IOException(isPage ? Impostor : "The server ignores the header Range.");
+            throw new IOException(isWebPage ? NotS3Message : "The server ignores the header Range.");
         }
-        catch (AmazonS3Exception missing) when (missing.ErrorCode is "NoSuchKey" or "InvalidRange")
+        catch (AmazonS3Exception cause) when (cause.ErrorCode is "NoSuchKey" or "InvalidRange")
         {
             return null;
         }
@@ -98,16 +100,17 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 
     public async Task DeleteAsync(string key, CancellationToken cancel)
     {
-        // The parts of an interrupted upload are no object, and would stay for good.
-        var begun = await _client
+        // The parts of an interrupted multipart upload are not an object, and would remain forever unless the upload is
+        // aborted.
+        var unfinished = await _client
             .ListMultipartUploadsAsync(
                 new ListMultipartUploadsRequest { BucketName = _bucket, Prefix = _prefix + key },
                 cancel
             )
             .ConfigureAwait(false);
-        if (begun.IsTruncated is null)
-            FromS3(begun.BucketName);
-        foreach (var upload in begun.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
+        if (unfinished.IsTruncated is null)
+            RequireS3Field(unfinished.BucketName);
+        foreach (var upload in unfinished.MultipartUploads?.Where(upload => upload.Key == _prefix + key) ?? [])
         {
             try
             {
@@ -115,18 +118,18 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                     .AbortMultipartUploadAsync(_bucket, upload.Key, upload.UploadId, cancel)
                     .ConfigureAwait(false);
             }
-            catch (AmazonS3Exception gone) when (gone.ErrorCode == "NoSuchUpload")
+            catch (AmazonS3Exception cause) when (cause.ErrorCode == "NoSuchUpload")
             {
-                // Another node was first.
+                // Another node has already aborted the upload.
             }
         }
 
-        var answer = await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
-        if (answer.HttpStatusCode == HttpStatusCode.NoContent)
+        var response = await _client.DeleteObjectAsync(_bucket, _prefix + key, cancel).ConfigureAwait(false);
+        if (response.HttpStatusCode == HttpStatusCode.NoContent)
             return;
         await using var left = await OpenAsync(key, 0, 1, cancel).ConfigureAwait(false);
         if (left is not null)
-            throw new IOException(Impostor);
+            throw new IOException(NotS3Message);
     }
 
     public async IAsyncEnumerable<string> KeysAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -138,22 +141,22 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             yield return key;
         }
 
-        if (!isEmpty || Shortened(_prefix) == _prefix)
+        if (!isEmpty || NormalizePrefix(_prefix) == _prefix)
             yield break;
-        await foreach (var key in KeysBelowAsync(Shortened(_prefix), cancel).ConfigureAwait(false))
+        await foreach (var key in KeysBelowAsync(NormalizePrefix(_prefix), cancel).ConfigureAwait(false))
             yield return key;
     }
 
     public string? CodeOf(Exception failure) =>
         failure switch
         {
-            AmazonServiceException { StatusCode: > 0 } answer =>
-                $"HTTP {(int)answer.StatusCode} {answer.ErrorCode}".TrimEnd(),
+            AmazonServiceException { StatusCode: > 0 } response =>
+                $"HTTP {(int)response.StatusCode} {response.ErrorCode}".TrimEnd(),
             { InnerException: { } cause } => CodeOf(cause),
             _ => null,
         };
 
-    /// <summary>Where a request for an object goes.</summary>
+    /// <summary>Returns the URL to which a request for the object is sent.</summary>
     public string UrlOf(string key) =>
         _client
             .DetermineServiceOperationEndpoint(new GetObjectRequest { BucketName = _bucket, Key = _prefix + key })
@@ -161,8 +164,11 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    /// <summary>Some servers drop <c>//</c>, <c>.</c> and <c>..</c> from an object's path, but not from a listing's prefix.</summary>
-    private static string Shortened(string prefix)
+    /// <summary>
+    /// Removes <c>//</c>, <c>.</c> and <c>..</c> from a prefix. Some servers do that to an object's path, but not to
+    /// the prefix of a listing.
+    /// </summary>
+    private static string NormalizePrefix(string prefix)
     {
         List<string> folders = [];
         foreach (var name in prefix.Split('/').Where(name => name is not ("" or ".")))
@@ -176,9 +182,12 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         return string.Concat(folders);
     }
 
-    /// <summary>Returns a field that S3's answer always has. The SDK takes any page with the status 200 for such an answer.</summary>
-    private static string FromS3(string? field) =>
-        string.IsNullOrEmpty(field) ? throw new IOException(Impostor) : field;
+    /// <summary>
+    /// Returns a field that every genuine S3 response has, and throws if it is missing. The SDK accepts any page with
+    /// the status 200 as a response.
+    /// </summary>
+    private static string RequireS3Field(string? field) =>
+        string.IsNullOrEmpty(field) ? throw new IOException(NotS3Message) : field;
 
     private static async Task<Part> ReadPartAsync(Stream content, long left, CancellationToken cancel)
     {
@@ -193,7 +202,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        // The delimiter leaves out the folders below the prefix, which may be other clusters'.
+        // The delimiter excludes the folders below the prefix, which may belong to other clusters.
         var request = new ListObjectsV2Request
         {
             BucketName = _bucket,
@@ -204,10 +213,10 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         {
             var page = await _client.ListObjectsV2Async(request, cancel).ConfigureAwait(false);
             if (page.IsTruncated is null)
-                FromS3(page.Name);
+                RequireS3Field(page.Name);
             foreach (var found in page.S3Objects ?? [])
                 yield return found.Key[prefix.Length..];
-            request.ContinuationToken = page.IsTruncated == true ? FromS3(page.NextContinuationToken) : null;
+            request.ContinuationToken = page.IsTruncated == true ? RequireS3Field(page.NextContinuationToken) : null;
         } while (request.ContinuationToken is not null);
     }
 
@@ -221,14 +230,16 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             InputStream = whole.Open(),
             UseChunkEncoding = false,
         };
-        FromS3((await _client.PutObjectAsync(request, cancel).ConfigureAwait(false)).ETag);
+        RequireS3Field((await _client.PutObjectAsync(request, cancel).ConfigureAwait(false)).ETag);
         whole.Return();
     }
 
-    /// <summary>Reads the next part while one is being sent, so it holds two.</summary>
+    /// <summary>
+    /// Uploads an object in parts. It reads the next part while one is being sent, so two parts are in memory.
+    /// </summary>
     private async Task WriteInPartsAsync(string key, Stream content, long length, CancellationToken cancel)
     {
-        var id = FromS3(
+        var id = RequireS3Field(
             (await _client.InitiateMultipartUploadAsync(_bucket, key, cancel).ConfigureAwait(false)).UploadId
         );
         List<PartETag> sent = [];
@@ -246,7 +257,8 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
         }
         finally
         {
-            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // No part may arrive after the upload is aborted.
+            // Wait for the part in flight, so that it cannot arrive after the upload has been aborted.
+            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         var complete = new CompleteMultipartUploadRequest
@@ -256,7 +268,7 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
             UploadId = id,
             PartETags = sent,
         };
-        FromS3((await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false)).ETag);
+        RequireS3Field((await _client.CompleteMultipartUploadAsync(complete, cancel).ConfigureAwait(false)).ETag);
 
         async Task SendAsync(Part part)
         {
@@ -269,17 +281,16 @@ internal sealed class S3FileStore : IListedFileStore, IDisposable
                 InputStream = part.Open(),
                 UseChunkEncoding = false,
             };
-            sent.Add(
-                new PartETag(
-                    sent.Count + 1,
-                    FromS3((await _client.UploadPartAsync(request, cancel).ConfigureAwait(false)).ETag)
-                )
-            );
+            var uploaded = await _client.UploadPartAsync(request, cancel).ConfigureAwait(false);
+            sent.Add(new PartETag(sent.Count + 1, RequireS3Field(uploaded.ETag)));
             part.Return();
         }
     }
 
-    /// <summary>After a failure its buffer is not returned, since a request may still read it.</summary>
+    /// <summary>
+    /// One part of an upload, in a pooled buffer. The buffer is not returned after a failure, because a request may
+    /// still be reading it.
+    /// </summary>
     private sealed record Part(byte[] Buffer, int Length)
     {
         public MemoryStream Open() => new(Buffer, 0, Length, writable: false);

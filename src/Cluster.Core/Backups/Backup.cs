@@ -1,25 +1,31 @@
 namespace ActorCluster.Backups;
 
-/// <summary>A folder with a copy of the store as it was at one moment, and its <see cref="Backups.Manifest"/>.</summary>
+/// <summary>
+/// One backup: a folder with a point-in-time copy of the database, and its <see cref="Backups.Manifest"/>.
+/// </summary>
 internal sealed record Backup(string Folder, Manifest Manifest)
 {
-    /// <summary>Of one that has just been made: see <see cref="PostgresScope.OtherSchemasAsync"/>.</summary>
+    /// <summary>
+    /// The note of <see cref="PostgresScope.OtherSchemasAsync"/>. It is set only on a backup that was just made.
+    /// </summary>
     public string? OtherSchemas { get; init; }
 
     public bool IsPostgres => Manifest.Schema.Length > 0;
 
+    /// <summary>The path of the database copy: an SQLite file or a PostgreSQL dump.</summary>
     public string Copy => Manifest.CopyIn(Folder, Manifest.Schema);
 
-    /// <summary>False once it has been deleted, or its share has dropped out.</summary>
+    /// <summary>False once the backup has been deleted or its network share has been unmounted.</summary>
     public bool IsThere => File.Exists(ManifestFile);
 
     private string ManifestFile => Path.Combine(Folder, Manifest.Name);
 
-    /// <inheritdoc cref="Manifest.In" />
+    /// <summary>Opens the backup in a folder by reading its manifest.</summary>
+    /// <inheritdoc cref="Manifest.In" path="/exception" />
     public static Backup At(string folder) => new(folder, Manifest.In(folder));
 
-    /// <summary>For one that has lost events.</summary>
-    /// <param name="older">See <see cref="BackupShelf.WithMoreEventsThan"/>.</param>
+    /// <summary>Returns the warning for a backup whose database has lost events.</summary>
+    /// <param name="older">The result of <see cref="BackupShelf.WithMoreEventsThan"/>.</param>
     public string LostEventsNote(Backup? older) =>
         $"The backed-up database has lost {Manifest.LostEvents:N0} events; actorcluster check names their rooms."
         + (
@@ -29,8 +35,8 @@ internal sealed record Backup(string Folder, Manifest Manifest)
                     + "To accept the loss, move the backups up to that one to another folder."
         );
 
-    /// <summary>Compares the hash, and has the database read all of it.</summary>
-    /// <exception cref="BackupException">What is wrong.</exception>
+    /// <summary>Verifies the database copy and the backed-up files.</summary>
+    /// <exception cref="BackupException">The backup is damaged. The message says how.</exception>
     public async Task VerifyAsync(CancellationToken cancel)
     {
         await VerifyDatabaseAsync(cancel).ConfigureAwait(false);
@@ -40,8 +46,11 @@ internal sealed record Backup(string Folder, Manifest Manifest)
             throw new BackupException($"{damage} The backup can still be restored.");
     }
 
-    /// <summary>The same without the files, for a restore, which one damaged file must not stop.</summary>
-    /// <exception cref="BackupException">What is wrong.</exception>
+    /// <summary>
+    /// Compares the database copy with its hash, and has the database engine read all of it. A restore verifies only
+    /// this much, because one damaged file must not stop it.
+    /// </summary>
+    /// <exception cref="BackupException">The database copy is missing or damaged.</exception>
     public async Task VerifyDatabaseAsync(CancellationToken cancel)
     {
         if (!File.Exists(Copy))
@@ -51,10 +60,15 @@ internal sealed record Backup(string Folder, Manifest Manifest)
         await BackupMethod.For(IsPostgres).VerifyAsync(this, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Keeps it from being pruned, by a shared lock on its manifest.</summary>
+    /// <summary>
+    /// Keeps the backup from being pruned until the result is disposed, by a shared lock on its manifest.
+    /// </summary>
     public IDisposable Hold() => File.OpenHandle(ManifestFile, share: FileShare.Read);
 
-    /// <summary>NFS gives an exclusive lock only to a handle that can write, and the runtime ignores that refusal.</summary>
+    /// <summary>
+    /// Returns whether a process has called <see cref="Hold"/>. It also tries a writable handle, because NFS grants an
+    /// exclusive lock only to those, and the runtime ignores that rejection.
+    /// </summary>
     public bool IsHeld() => IsLocked(FileAccess.Read) || IsLocked(FileAccess.ReadWrite);
 
     private bool IsLocked(FileAccess access)

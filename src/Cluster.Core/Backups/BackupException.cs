@@ -1,4 +1,4 @@
 namespace ActorCluster.Backups;
 
-/// <summary>A backup cannot be made, read or restored; the message names the thing and the mend.</summary>
+/// <summary>A backup cannot be made, read or restored. The message names the problem and how to fix it.</summary>
 internal sealed class BackupException(string message) : Exception(message);

@@ -2,15 +2,15 @@ using ActorCluster.Jobs;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Backups that the cluster makes by itself, on the node that runs the controller <c>backup</c>.</summary>
+/// <summary>Configures the scheduled backups, which the node that runs the controller <c>backup</c> makes.</summary>
 public sealed class BackupOptions
 {
-    /// <summary>The folder for backups. If it is empty, the default, this node makes none.</summary>
+    /// <summary>The folder for backups. If it is empty, which is the default, this node makes no backups.</summary>
     public string Folder { get; set; } = "";
 
     /// <summary>
-    /// When, as a cron expression of Quartz, which begins with the second, in the machine's time zone. Each night at three by
-    /// default.
+    /// The schedule as a Quartz cron expression, whose first field is the second, in the machine's time zone. The
+    /// default is every night at 03:00.
     /// </summary>
     public string Schedule { get; set; } = "0 0 3 * * ?";
 
@@ -18,11 +18,12 @@ public sealed class BackupOptions
     public int Keep { get; set; } = 7;
 
     /// <summary>
-    /// Whether each backup has a copy of the files that are outside the database. Turn it off if their store has its own backup.
+    /// Whether each backup includes the files that are outside the database. Turn it off if their file store has its
+    /// own backup.
     /// </summary>
     public bool Files { get; set; } = true;
 
-    /// <summary>The first time that is due after a moment; null for none.</summary>
+    /// <summary>Returns the first scheduled time after a moment, or null if there is none.</summary>
     internal DateTimeOffset? DueAfter(DateTimeOffset moment) =>
         new Calendar(Schedule, TimeZoneInfo.Local).After(moment);
 
@@ -30,7 +31,7 @@ public sealed class BackupOptions
     {
         if (Keep is < 1 or > 10_000)
             yield return $"Cluster:Backup:Keep is {Keep}; give 1 to 10,000.";
-        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } fault)
-            yield return $"Cluster:Backup:Schedule is {fault}";
+        if (Folder.Length > 0 && Calendar.Fault(Schedule, now) is { } error)
+            yield return $"Cluster:Backup:Schedule is {error}";
     }
 }

@@ -3,9 +3,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Tells a database's backups from those of its copies, so that each counts and prunes only its own.</summary>
+/// <summary>
+/// Identifies the database that a backup was made from, so that a database and its copies each count and prune only
+/// their own backups.
+/// </summary>
 /// <remarks>
-/// The database's place is not enough: a restore on another machine often has the same path. So each restore also stores a new id.
+/// The database's location is not enough, because a restore on another machine often has the same path. Each restore
+/// therefore also stores a new random id.
 /// </remarks>
 internal static class BackupOrigin
 {
@@ -14,23 +18,30 @@ internal static class BackupOrigin
     public static IEnumerable<string> Statements(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(Table)}(one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)"];
 
+    /// <summary>Returns the database's origin: its identity, followed by the id of its last restore, if any.</summary>
     public static async Task<string> OfAsync(WholeStore source)
     {
         var store = source.Address;
-        var place = (await ServedPlace.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
+        var identity = (await ServedPlace.ReadAsync(source.Db, store).ConfigureAwait(false)).Identity;
         if (!await Migrations.ExistsAsync(source.Db, store, Table).ConfigureAwait(false))
-            return place;
-        return await source.Db.AskAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false) is string restore
-            ? $"{place}#{restore}"
-            : place;
+            return identity;
+        return
+            await source.Db.AskAsync($"SELECT id FROM {store.Table(Table)}").ConfigureAwait(false) is string restoreId
+            ? $"{identity}#{restoreId}"
+            : identity;
     }
 
-    /// <summary>Run by a restore. The backup of an older release lacks the table.</summary>
+    /// <summary>
+    /// Stores a new restore id. It creates the table first, because the backup of an older release lacks it.
+    /// </summary>
     public static Task RenewAsync(WholeStore target) =>
         target.Db.RunAllAsync([
             new(Statements(target.Address).Single()),
             new(
-                $"INSERT INTO {target.Address.Table(Table)} VALUES(1, @id) ON CONFLICT (one) DO UPDATE SET id = excluded.id",
+                $"""
+                INSERT INTO {target.Address.Table(Table)} VALUES(1, @id)
+                ON CONFLICT (one) DO UPDATE SET id = excluded.id
+                """,
                 ("id", $"{Guid.NewGuid():n}")
             ),
         ]);

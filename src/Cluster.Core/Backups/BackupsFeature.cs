@@ -9,7 +9,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Scheduled backups, if a folder is configured.</summary>
+/// <summary>
+/// Adds the tables for backups and, if a backup folder is configured, the <see cref="BackupController"/>.
+/// </summary>
 internal sealed class BackupsFeature : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables =

@@ -5,16 +5,23 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Backups;
 
-/// <summary>What lies beside the copy in a backup's folder.</summary>
-/// <param name="Format">Grows with each change that an older release could not read.</param>
-/// <param name="Store">Id of the store, which it keeps for life.</param>
-/// <param name="Schema">Of PostgreSQL; empty: the copy is an SQLite file.</param>
-/// <param name="MadeAt">When its snapshot of the database was taken. In backups of 0.3.0 and older, when the run began.</param>
-/// <param name="Sha256">Of the copy.</param>
-/// <param name="Rows">Of each table.</param>
-/// <param name="Origin">Its <see cref="BackupOrigin"/>; empty in backups of 54aa57a.</param>
-/// <param name="PostgresVersion">Major version of the server and of <c>pg_dump</c>; 0 for SQLite, and in backups of 54aa57a.</param>
-/// <param name="Files">Its copies of the files outside the database; null if it has none.</param>
+/// <summary>
+/// Describes a backup. It is stored as <c>manifest.json</c> in the backup's folder, so the property names are a stored
+/// format.
+/// </summary>
+/// <param name="Format">The format version. It increases with each change that an older release could not read.</param>
+/// <param name="Store">The database's id, which never changes.</param>
+/// <param name="Schema">The PostgreSQL schema, or empty if the copy is an SQLite file.</param>
+/// <param name="MadeAt">
+/// When the database snapshot was taken. In backups of 0.3.0 and older, it is when the run began.
+/// </param>
+/// <param name="Sha256">The hash of the database copy.</param>
+/// <param name="Rows">The number of rows in each table.</param>
+/// <param name="Origin">The database's <see cref="BackupOrigin"/>; empty in backups of 0.2.0.</param>
+/// <param name="PostgresVersion">
+/// The major version of the server and of <c>pg_dump</c>; 0 for SQLite and in backups of 0.2.0.
+/// </param>
+/// <param name="Files">The summary of the backed-up files from outside the database, or null if there are none.</param>
 internal sealed record Manifest(
     int Format,
     string Store,
@@ -27,44 +34,56 @@ internal sealed record Manifest(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] BackedUpFiles? Files = null
 )
 {
+    /// <summary>The format of a backup whose database refers to no objects in file stores.</summary>
     public const int First = 1;
 
-    /// <summary>The database names objects in file stores, which an older tool would neither restore nor protect.</summary>
+    /// <summary>
+    /// The format of a backup whose database refers to objects in file stores. An older CLI would neither restore nor
+    /// protect them.
+    /// </summary>
     public const int WithFileStores = 2;
 
     public const int Newest = WithFileStores;
     public const string Name = "manifest.json";
 
-    private const int BytesMax = 1 << 20;
+    private const int MaxBytes = 1 << 20;
 
-    /// <summary>How many files inside the database were damaged, or had no content in any store.</summary>
+    /// <summary>The number of files inside the database that were damaged, or had no content in any store.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long BrokenFiles { get; init; }
 
-    /// <summary>How many events the histories of its rooms lack. Backups of 0.3.0 and older have not counted them.</summary>
+    /// <summary>
+    /// The number of events that are missing from the rooms' histories. Backups of 0.3.0 and older did not count them.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long LostEvents { get; init; }
 
-    /// <summary>The SHA-256 of its <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
+    /// <summary>The SHA-256 of the <see cref="DatabaseFileList"/>; null in backups of 0.3.0 and older.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
 
-    /// <summary>The database names objects, but only former copies, so a missing <see cref="Files"/> leaves nothing out.</summary>
+    /// <summary>
+    /// Whether no file's current content was outside the database, although the database refers to objects (previous
+    /// copies). A missing <see cref="Files"/> then leaves nothing out.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoneOutside { get; init; }
 
-    /// <inheritdoc cref="PostgresScope.IsStaleAsync" />
+    /// <summary>
+    /// Whether the backup was made from a stale standby; see <see cref="PostgresScope.IsStaleAsync"/>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStale { get; init; }
 
-    /// <summary>Whether it was made without files, although some were outside the database.</summary>
+    /// <summary>Whether the backup was made without files, although some were outside the database.</summary>
     [JsonIgnore]
     public bool LeavesFilesOut => Format >= WithFileStores && Files is null && !HasNoneOutside;
 
-    /// <summary>How many files were lost, damaged or unreadable when it was made.</summary>
+    /// <summary>The number of files that were lost, damaged or unreadable when the backup was made.</summary>
     [JsonIgnore]
     public long MissingFiles => BrokenFiles + (Files?.Lost ?? 0);
 
+    /// <summary>Returns the path of the database copy in a backup's folder.</summary>
     public static string CopyIn(string folder, string schema) =>
         Path.GetFullPath(Path.Combine(folder, schema.Length == 0 ? "cluster.db" : "cluster.dump"));
 
@@ -74,7 +93,9 @@ internal sealed record Manifest(
         return Convert.ToHexStringLower(SHA256.HashData(content));
     }
 
-    /// <summary>Whether this user may not read a folder's manifest, which would otherwise look as if it were missing.</summary>
+    /// <summary>
+    /// Returns whether this user is denied access to a folder's manifest, which would otherwise look missing.
+    /// </summary>
     public static bool IsDenied(string folder)
     {
         try
@@ -88,15 +109,18 @@ internal sealed record Manifest(
         }
     }
 
-    /// <exception cref="BackupException">There is none that this release reads.</exception>
+    /// <summary>Reads the manifest in a backup's folder.</summary>
+    /// <exception cref="BackupException">The folder has no manifest that this release can read.</exception>
     public static Manifest In(string folder)
     {
         if (IsDenied(folder))
-            throw new BackupException($"Access to {folder} is denied. Give it to this user, as by chown -R.");
-        var file = new FileInfo(Path.Combine(folder, Name));
-        if (file is not { Exists: true, Length: <= BytesMax })
             throw new BackupException(
-                $"{folder} has no {Name} of a backup. Name the folder of one, which is called by its time."
+                $"Access to {folder} is denied. Make this user its owner, for example with chown -R."
+            );
+        var file = new FileInfo(Path.Combine(folder, Name));
+        if (file is not { Exists: true, Length: <= MaxBytes })
+            throw new BackupException(
+                $"{folder} has no {Name} of a backup. Name the folder of one backup, which is named after its time."
             );
         try
         {
@@ -105,16 +129,17 @@ internal sealed record Manifest(
             return manifest.Format <= Newest
                 ? manifest
                 : throw new BackupException(
-                    $"{file} has format {manifest.Format}; this release reads up to {Newest}. Take the one that made it."
+                    $"{file} has format {manifest.Format}; this release reads up to {Newest}. "
+                        + "Use the release that made the backup."
                 );
         }
-        catch (JsonException unread)
+        catch (JsonException cause)
         {
-            throw new BackupException($"{file} is damaged: {unread.Message}");
+            throw new BackupException($"{file} is damaged: {cause.Message}");
         }
-        catch (IOException unread)
+        catch (IOException cause)
         {
-            throw new BackupException($"{file} cannot be read: {unread.Message}");
+            throw new BackupException($"{file} cannot be read: {cause.Message}");
         }
     }
 

@@ -5,16 +5,19 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Backups;
 
-/// <summary>Makes one backup while nodes run.</summary>
-internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
+/// <summary>Makes one backup while the nodes are running.</summary>
+internal sealed class NewBackup(StoreAddress store, BackupShelf directory)
 {
-    /// <summary>Null to leave out the files that are outside the database.</summary>
+    /// <summary>The file contents to back up, or null to leave out the files that are outside the database.</summary>
     public FileContents? Files { get; init; }
 
-    /// <summary>Names the files that cannot be read, and are skipped.</summary>
+    /// <summary>Receives the progress, and the files that are skipped because they cannot be read.</summary>
     public FileTally Tally { get; init; } = new();
 
-    /// <summary>Once it is whole, verified and on the disk, it is called by the time of its snapshot.</summary>
+    /// <summary>
+    /// Makes the backup. Its folder gets its final name, the time of the snapshot, only once the backup is complete,
+    /// verified and flushed to disk.
+    /// </summary>
     /// <exception cref="BackupException">No backup was made.</exception>
     public async Task<Backup> MakeAsync(DateTimeOffset now, CancellationToken cancel)
     {
@@ -22,17 +25,22 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         if (store.File is { } file && !File.Exists(file))
             throw new BackupException($"{file} does not exist, or this user may not see it.");
         using var source = await WholeStore.OpenAsync(store).ConfigureAwait(false);
-        var hasFileTables = (await ExpectClusterAsync(source).ConfigureAwait(false)).Contains(FileTables.ObjectsName);
-        var server = await BackupMethod.For(store.IsPostgres).CheckServerAsync(source, cancel).ConfigureAwait(false);
-        using var unfinished = shelf.Begin(now);
+        var hasFileTables = (await EnsureClusterDatabaseAsync(source).ConfigureAwait(false)).Contains(
+            FileTables.ObjectsName
+        );
+        var serverVersion = await BackupMethod
+            .For(store.IsPostgres)
+            .CheckServerAsync(source, cancel)
+            .ConfigureAwait(false);
+        using var unfinished = directory.Begin(now);
         try
         {
-            using var inside = hasFileTables ? new FileContents(store) : null;
+            using var databaseFiles = hasFileTables ? new FileContents(store) : null;
             var backup = await CopyAsync(
                     source,
-                    inside,
+                    databaseFiles,
                     unfinished.Folder,
-                    server,
+                    serverVersion,
                     () => now + sinceNow.Elapsed,
                     cancel
                 )
@@ -40,12 +48,12 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             Tally.Begin("verifying the backup");
             await backup.VerifyAsync(cancel).ConfigureAwait(false);
             backup.Manifest.Write(backup.Folder);
-            return backup with { Folder = unfinished.Finish(shelf.PathOf(backup.Manifest.MadeAt)) };
+            return backup with { Folder = unfinished.Finish(directory.PathOf(backup.Manifest.MadeAt)) };
         }
         catch
         {
             unfinished.Dispose();
-            BackupShelf.TryDelete(unfinished.Folder); // If it stays, a later backup deletes or names it.
+            BackupShelf.TryDelete(unfinished.Folder); // If this fails, a later backup deletes or reports the folder.
             throw;
         }
     }
@@ -54,8 +62,10 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
         contents is null
         || !await new FileInventory(contents).OutsideDatabaseAsync().AnyAsync(cancel).ConfigureAwait(false);
 
-    /// <summary>Returns its tables.</summary>
-    private async Task<IEnumerable<string>> ExpectClusterAsync(WholeStore source)
+    /// <summary>
+    /// Checks that the database is a cluster's and not half restored, and returns the names of its tables.
+    /// </summary>
+    private async Task<IEnumerable<string>> EnsureClusterDatabaseAsync(WholeStore source)
     {
         var tables = await source.TablesAsync().ConfigureAwait(false);
         if (tables.Contains(StorePreparation.HalfRestored))
@@ -67,34 +77,45 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             );
     }
 
-    /// <summary>The files are copied before the snapshot, and those that came meanwhile after it.</summary>
+    /// <summary>
+    /// Copies the files, then takes the database snapshot, and then copies the files that were uploaded in the
+    /// meantime.
+    /// </summary>
+    /// <param name="source">The database.</param>
+    /// <param name="databaseFiles">
+    /// Reads the files inside the database; null if the database has no tables for file stores.
+    /// </param>
+    /// <param name="folder">The folder of the unfinished backup.</param>
+    /// <param name="serverVersion">The major version of PostgreSQL, or 0 for SQLite.</param>
+    /// <param name="now">Returns the current time.</param>
+    /// <param name="cancel">Stops the backup.</param>
     private async Task<Backup> CopyAsync(
         WholeStore source,
-        FileContents? inside,
+        FileContents? databaseFiles,
         string folder,
-        int server,
+        int serverVersion,
         Func<DateTimeOffset> now,
         CancellationToken cancel
     )
     {
         var id = await source.TextAsync($"SELECT id FROM {store.Table("ac_store")}").ConfigureAwait(false);
         var origin = await BackupOrigin.OfAsync(source).ConfigureAwait(false);
-        var files = inside is null ? null : Files;
-        var copies = new BackupFiles(folder) { Known = new FileHashes(shelf.All) };
+        var files = databaseFiles is null ? null : Files;
+        var copies = new BackupFiles(folder) { Known = new FileHashes(directory.All) };
         if (files is not null)
             await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
 
         Tally.Begin("copying the database");
         var broken = new FileTally();
-        var sound = inside is null
+        var intact = databaseFiles is null
             ? []
-            : await DatabaseFileList.FindAsync(inside, copies.Known, broken, cancel).ConfigureAwait(false);
+            : await DatabaseFileList.FindAsync(databaseFiles, copies.Known, broken, cancel).ConfigureAwait(false);
         var isStale = await PostgresScope.IsStaleAsync(source).ConfigureAwait(false);
         var otherSchemas = await PostgresScope.OtherSchemasAsync(source).ConfigureAwait(false);
         if (files is not null)
             await copies.DropDeletedAsync(files, cancel).ConfigureAwait(false);
-        var hadNoneOutside = await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false);
-        var madeAt = now(); // The files may have taken hours.
+        var hadNoneOutside = await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false);
+        var madeAt = now(); // Copying the files may have taken hours.
         var copy = Manifest.CopyIn(folder, store.Schema);
         var rows = await BackupMethod.For(store.IsPostgres).CopyAsync(source, copy, cancel).ConfigureAwait(false);
         var lostEvents =
@@ -102,9 +123,9 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
                 ? await JournalGaps.LostEventsAsync(source.Db, store).ConfigureAwait(false)
                 : 0;
 
-        var listHash = inside is null
+        var listHash = databaseFiles is null
             ? null
-            : await DatabaseFileList.WriteAsync(folder, inside, sound, cancel).ConfigureAwait(false);
+            : await DatabaseFileList.WriteAsync(folder, databaseFiles, intact, cancel).ConfigureAwait(false);
         if (files is not null)
             await copies.CopyAsync(files, Tally, cancel).ConfigureAwait(false);
         var format = rows.GetValueOrDefault(FileTables.ObjectsName) > 0 ? Manifest.WithFileStores : Manifest.First;
@@ -116,7 +137,7 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             Manifest.HashOf(copy),
             rows,
             origin,
-            server,
+            serverVersion,
             copies.SummaryOf(Tally)
         )
         {
@@ -127,10 +148,10 @@ internal sealed class NewBackup(StoreAddress store, BackupShelf shelf)
             HasNoneOutside =
                 format > Manifest.First
                 && hadNoneOutside
-                && await HasNoneOutsideAsync(inside, cancel).ConfigureAwait(false),
+                && await HasNoneOutsideAsync(databaseFiles, cancel).ConfigureAwait(false),
         };
         if (files is not null && Tally.Skipped > 0)
-            (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(doubt => Tally.Note(doubt.Text));
+            (await files.Places.DoubtsAsync().ConfigureAwait(false)).ForEach(mismatch => Tally.Note(mismatch.Text));
         Tally.AddSkipped(broken);
         return new Backup(folder, manifest) { OtherSchemas = otherSchemas };
     }

@@ -1,16 +1,21 @@
 namespace ActorCluster.Feed;
 
 /// <summary>
-/// The events that a handler has yet to get, in one lane for each room, and the rules for which is delivered next.
-/// Rooms take turns, and a room that waits for a time occupies no worker. It does no IO. Thread-safe.
+/// Holds the events that a feed handler has yet to receive, in one <see cref="FeedLane"/> for each room, and decides
+/// which is delivered next. Rooms are served in round-robin order, and a room that waits for a due time occupies no
+/// worker. It does no IO. Thread-safe.
 /// </summary>
-/// <param name="concurrency">How many turns may run at once.</param>
+/// <remarks>
+/// A <i>slot</i> is a waiting event (<see cref="FeedSlot"/>), and a <i>turn</i> is the delivery of a lane's first event
+/// (<see cref="FeedTurn"/>). All times are on a monotonic clock that the caller supplies.
+/// </remarks>
+/// <param name="concurrency">The number of turns that may run at the same time.</param>
 internal sealed class FeedBacklog(int concurrency)
 {
-    /// <summary>While so many rooms wait, the journal is not read further.</summary>
+    /// <summary>While this many rooms have waiting events, the journal is not read any further.</summary>
     public const int RoomsMax = 10_000;
 
-    /// <summary>A lane holds this many slots at most. Its further events stay in the journal.</summary>
+    /// <summary>The most slots that a lane holds. The room's further events stay in the journal.</summary>
     public const int LaneSlotsMax = 1_000;
 
     /// <summary>Once all lanes together hold <see cref="SlotsMax"/>, a lane grows only to this length.</summary>
@@ -18,28 +23,39 @@ internal sealed class FeedBacklog(int concurrency)
 
     public const int SlotsMax = 100_000;
 
-    /// <summary>So that a receiver which is down does not get the retries of thousands of rooms at full speed.</summary>
-    private static readonly TimeSpan s_restAfterFailedRetry = TimeSpan.FromMilliseconds(50);
+    /// <summary>
+    /// The pause of all retries after one has failed, so that a receiver that is down does not get the retries of
+    /// thousands of rooms at full speed.
+    /// </summary>
+    private static readonly TimeSpan s_pauseAfterFailedRetry = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, FeedLane> _lanes = new(StringComparer.Ordinal);
     private readonly Queue<FeedTurn> _ready = new();
     private readonly PriorityQueue<FeedTurn, TimeSpan> _sleeping = new();
 
-    /// <summary>Those with the fewest attempts come first, as they are the most likely to succeed.</summary>
+    /// <summary>
+    /// The retries that are due. Those with the fewest attempts come first, because they are the most likely to
+    /// succeed.
+    /// </summary>
     private readonly PriorityQueue<FeedTurn, int> _dueRetries = new();
 
     private readonly HashSet<FeedTurn> _running = [];
 
-    /// <summary>Retries get half of the workers, so that events which time out each time leave some to others.</summary>
-    private readonly int _retriesMax = Math.Max(1, concurrency / 2);
+    /// <summary>
+    /// Retries may use half of the workers, so that events that always time out leave workers for the others.
+    /// </summary>
+    private readonly int _maxConcurrentRetries = Math.Max(1, concurrency / 2);
 
-    /// <summary>Retries and first attempts alternate, so that neither starves the other.</summary>
+    /// <summary>
+    /// Whether the last turn taken was a retry. Retries and first attempts alternate, so that neither starves the
+    /// other.
+    /// </summary>
     private bool _wasRetry;
 
     private int _runningRetries;
-    private TimeSpan _retriesRestUntil;
-    private int _slots;
+    private TimeSpan _retriesPausedUntil;
+    private int _slotCount;
 
     public bool IsEmpty
     {
@@ -50,7 +66,7 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Whether too many rooms wait to take more.</summary>
+    /// <summary>Whether so many rooms are waiting that no more can be added.</summary>
     public bool IsFull
     {
         get
@@ -60,19 +76,21 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Whether reading on may help: it does not while the workers are behind with what was read.</summary>
+    /// <summary>
+    /// Whether reading more of the journal is useful. It is not while the workers lag behind the events already read.
+    /// </summary>
     public bool WantsMore
     {
         get
         {
             lock (_gate)
-                return _lanes.Count < RoomsMax && (_ready.Count == 0 || _slots < FeedReader.RowsMax);
+                return _lanes.Count < RoomsMax && (_ready.Count == 0 || _slotCount < FeedReader.RowsMax);
         }
     }
 
-    private int LaneSlots => _slots < SlotsMax ? LaneSlotsMax : LaneSlotsMin;
+    private int LaneCapacity => _slotCount < SlotsMax ? LaneSlotsMax : LaneSlotsMin;
 
-    /// <summary>The first waiting event of each room, oldest first.</summary>
+    /// <summary>Returns the turn of the first waiting event of each room, the oldest first.</summary>
     public List<FeedTurn> Heads()
     {
         List<FeedTurn> heads;
@@ -89,7 +107,7 @@ internal sealed class FeedBacklog(int concurrency)
         {
             var isNew = !_lanes.TryGetValue(row.Room!, out var lane);
             lane ??= _lanes[row.Room!] = new FeedLane(row.Room!);
-            if (!lane.HasMoreInJournal && lane.Slots.Count < LaneSlots)
+            if (!lane.HasMoreInJournal && lane.Slots.Count < LaneCapacity)
                 Enqueue(lane, row, dueAt);
             lane.Newest = row.Position;
             if (isNew)
@@ -97,7 +115,9 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Adds a room whose events wait from <paramref name="head"/> up to the position <paramref name="readTo"/>.</summary>
+    /// <summary>
+    /// Adds a room whose events wait from <paramref name="head"/> up to the position <paramref name="readTo"/>.
+    /// </summary>
     public FeedTurn Resume(FeedRow head, TimeSpan dueAt, long readTo, StuckEvent? stuck)
     {
         lock (_gate)
@@ -109,20 +129,24 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>What must be read from the journal before a turn may end, so that its lane knows its next event.</summary>
+    /// <summary>
+    /// Returns which events must be read from the journal before a turn may end, so that its lane knows its next event.
+    /// Returns null if none are needed.
+    /// </summary>
     public FeedRefill? RefillFor(FeedTurn turn)
     {
         lock (_gate)
         {
             return turn.Lane is { Slots.Count: 1, HasMoreInJournal: true } lane && lane.Turn == turn
-                ? new FeedRefill(lane, lane.QueuedSeq, lane.Newest, LaneSlots - 1)
+                ? new FeedRefill(lane, lane.QueuedSeq, lane.Newest, LaneCapacity - 1)
                 : null;
         }
     }
 
-    /// <param name="refill">What was asked for.</param>
-    /// <param name="rows">What was read for it; none if the room has no more.</param>
-    /// <param name="dueAt">When an event is due; null if the handler does not want it.</param>
+    /// <summary>Adds to a lane the rows that were read for it.</summary>
+    /// <param name="refill">The result of <see cref="RefillFor"/>.</param>
+    /// <param name="rows">The rows that were read, or none if the room has no more.</param>
+    /// <param name="dueAt">Returns when an event is due, or null if the handler does not want it.</param>
     public void Refill(FeedRefill refill, List<FeedRow> rows, Func<FeedRow, TimeSpan?> dueAt)
     {
         var times = rows.ConvertAll(row => dueAt(row));
@@ -141,14 +165,14 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Starts the next turn; null if none is due or no worker is free.</summary>
+    /// <summary>Starts the next turn. Returns null if none is due or no worker is free.</summary>
     public FeedTurn? Take(TimeSpan now)
     {
         lock (_gate)
         {
             if (_running.Count >= concurrency)
                 return null;
-            Wake(now);
+            QueueDueTurns(now);
             var turn = _wasRetry ? NextReady(now) ?? NextRetry(now) : NextRetry(now) ?? NextReady(now);
             if (turn is null)
                 return null;
@@ -161,10 +185,13 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Frees the worker of a turn.</summary>
-    /// <param name="turn">It was taken.</param>
-    /// <param name="failure">Null if the event is done.</param>
-    /// <param name="now">The backlog's time.</param>
+    /// <summary>
+    /// Ends an attempt and frees its worker. The lane advances after a success, and a retry is scheduled after a
+    /// failure.
+    /// </summary>
+    /// <param name="turn">A turn that <see cref="Take"/> returned.</param>
+    /// <param name="failure">The failure, or null if the event was handled.</param>
+    /// <param name="now">The current time.</param>
     public void Finish(FeedTurn turn, StuckEvent? failure, TimeSpan now)
     {
         lock (_gate)
@@ -181,13 +208,13 @@ internal sealed class FeedBacklog(int concurrency)
             }
 
             if (turn.Stuck is not null)
-                _retriesRestUntil = now + s_restAfterFailedRetry;
+                _retriesPausedUntil = now + s_pauseAfterFailedRetry;
             var pause = turn.Fail(failure);
             _sleeping.Enqueue(turn, turn.IsUrgent ? now : now + pause);
         }
     }
 
-    /// <summary>Gives up a stuck event. Returns it, or null if it is not stuck.</summary>
+    /// <summary>Skips a stuck event. Returns it, or null if no such event is stuck.</summary>
     public StuckEvent? Skip(Guid id)
     {
         lock (_gate)
@@ -201,7 +228,7 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>Makes a stuck event the next retry, without a pause. False if it is not stuck.</summary>
+    /// <summary>Makes a stuck event the next retry, without a pause. Returns false if no such event is stuck.</summary>
     public bool Retry(Guid id)
     {
         lock (_gate)
@@ -215,7 +242,9 @@ internal sealed class FeedBacklog(int concurrency)
         }
     }
 
-    /// <summary>The positions of about <paramref name="count"/> events that are likely to be delivered next.</summary>
+    /// <summary>
+    /// Returns the positions of up to <paramref name="count"/> events that are likely to be delivered next.
+    /// </summary>
     public List<long> Upcoming(int count)
     {
         lock (_gate)
@@ -231,7 +260,7 @@ internal sealed class FeedBacklog(int concurrency)
         lane.Slots.Enqueue(new FeedSlot(row.Position, row.Created, dueAt));
         lane.QueuedSeq = row.Seq;
         lane.QueuedTo = row.Position;
-        _slots++;
+        _slotCount++;
     }
 
     private void BeginTurn(FeedLane lane, StuckEvent? stuck = null)
@@ -246,14 +275,14 @@ internal sealed class FeedBacklog(int concurrency)
     private void Advance(FeedLane lane)
     {
         lane.Slots.Dequeue();
-        _slots--;
+        _slotCount--;
         if (lane.Slots.Count > 0)
             BeginTurn(lane);
         else
             _lanes.Remove(lane.Room);
     }
 
-    private void Wake(TimeSpan now)
+    private void QueueDueTurns(TimeSpan now)
     {
         while (_sleeping.TryPeek(out var turn, out var dueAt) && dueAt <= now)
         {
@@ -266,7 +295,9 @@ internal sealed class FeedBacklog(int concurrency)
     }
 
     private FeedTurn? NextRetry(TimeSpan now) =>
-        _runningRetries < _retriesMax && now >= _retriesRestUntil && _dueRetries.TryDequeue(out var turn, out _)
+        _runningRetries < _maxConcurrentRetries
+        && now >= _retriesPausedUntil
+        && _dueRetries.TryDequeue(out var turn, out _)
             ? turn
             : null;
 
@@ -284,14 +315,16 @@ internal sealed class FeedBacklog(int concurrency)
     private FeedTurn? FindStuck(Guid id) =>
         _lanes.Values.Select(lane => lane.Turn).FirstOrDefault(turn => turn.Stuck?.Id == id);
 
-    /// <summary>False if the stuck turn is in no queue, because it runs.</summary>
+    /// <summary>
+    /// Removes a stuck turn from its queue. Returns false if it is in no queue because it is running.
+    /// </summary>
     private bool Unqueue(FeedTurn turn) =>
         _sleeping.Remove(turn, out _, out _) || _dueRetries.Remove(turn, out _, out _);
 }
 
-/// <summary>Asks for the next events of one room.</summary>
+/// <summary>A request to read the next events of one room from the journal.</summary>
 /// <param name="Lane">The room's lane.</param>
-/// <param name="AfterSeq">They follow this sequence number.</param>
-/// <param name="UpTo">The last position that they may have.</param>
-/// <param name="Count">How many the lane can take.</param>
+/// <param name="AfterSeq">The sequence number after which the events begin.</param>
+/// <param name="UpTo">The last journal position that the events may have.</param>
+/// <param name="Count">The number of events that the lane has room for.</param>
 internal sealed record FeedRefill(FeedLane Lane, long AfterSeq, long UpTo, int Count);

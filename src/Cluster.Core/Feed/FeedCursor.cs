@@ -4,61 +4,73 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
 
-/// <summary>One handler's position in the journal. It lives in the same database, so a restore or a failover takes both back together.</summary>
-internal sealed class FeedCursor(StoreLine line, string name)
+/// <summary>
+/// One feed handler's position in the journal. It is stored in the same database, so a restore or a failover rolls both
+/// back together.
+/// </summary>
+internal sealed class FeedCursor(StoreLine connection, string name)
 {
-    private readonly string _cursors = line.Store.Table(RoomSchema.FeedCursors);
-    private readonly string _journal = line.Store.Table(JournalSchema.Journal);
+    private readonly string _cursors = connection.Store.Table(RoomSchema.FeedCursors);
+    private readonly string _journal = connection.Store.Table(JournalSchema.Journal);
 
-    /// <summary>Creates it, unless the name is known.</summary>
-    public static Task CreateAsync(StoreSession db, StoreAddress store, string name, bool fromBeginning) =>
-        db.RunAsync(
+    /// <summary>Creates the cursor, unless one with that name exists.</summary>
+    public static Task CreateAsync(StoreSession db, StoreAddress store, string name, bool fromBeginning)
+    {
+        var start = fromBeginning ? "0" : JournalPositions.Newest(store, RoomJournal.ProbePrefix);
+        return db.RunAsync(
             $"""
             INSERT INTO {store.Table(RoomSchema.FeedCursors)}(name, position, seen_at)
-            VALUES(@name, coalesce(({(
-                fromBeginning ? "0" : JournalPositions.Newest(store, RoomJournal.ProbePrefix)
-            )}), 0), {store.Sql.NowMs})
+            VALUES(@name, coalesce(({start}), 0), {store.Sql.NowMs})
             ON CONFLICT (name) DO NOTHING
             """,
             ("name", name)
         );
+    }
 
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     public Task<long> LoadAsync() =>
-        line.WriteAsync(async db =>
+        connection.WriteAsync(async db =>
         {
-            await CreateAsync(db, line.Store, name, fromBeginning: false).ConfigureAwait(false); // The database may have gone back to before it was made.
+            // The database may have been rolled back to a time before the cursor was created.
+            await CreateAsync(db, connection.Store, name, fromBeginning: false).ConfigureAwait(false);
             return await db.CountAsync($"SELECT position FROM {_cursors} WHERE name = @name", ("name", name))
                 .ConfigureAwait(false);
         });
 
-    /// <summary>Shows the retention that the handler is still in use.</summary>
+    /// <summary>Records that the handler is still in use, so that the retention keeps its unhandled events.</summary>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     public Task TouchAsync() =>
-        line.WriteAsync(db =>
-            db.RunAsync($"UPDATE {_cursors} SET seen_at = {line.Store.Sql.NowMs} WHERE name = @name", ("name", name))
+        connection.WriteAsync(db =>
+            db.RunAsync(
+                $"UPDATE {_cursors} SET seen_at = {connection.Store.Sql.NowMs} WHERE name = @name",
+                ("name", name)
+            )
         );
 
-    /// <summary>Moves it. False if another node has moved it, or if the database has lost rows and may reuse their positions.</summary>
-    /// <param name="from">Where it must be.</param>
-    /// <param name="to">Its new position.</param>
-    /// <param name="witness">The newest row that was read, which must still exist.</param>
+    /// <summary>
+    /// Moves the cursor by compare-and-set. Returns false if another node has moved it, or if the database has lost
+    /// rows and may reuse their positions.
+    /// </summary>
+    /// <param name="from">The expected position.</param>
+    /// <param name="to">The new position.</param>
+    /// <param name="lastRead">The newest row that was read. If it no longer exists, the database has lost rows.</param>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
-    public Task<bool> TryMoveAsync(long from, long to, FeedRow witness) =>
-        line.WriteAsync(db => TryMoveAsync(db, from, to, witness));
+    public Task<bool> TryMoveAsync(long from, long to, FeedRow lastRead) =>
+        connection.WriteAsync(db => TryMoveAsync(db, from, to, lastRead));
 
-    /// <summary>The same within a transaction.</summary>
-    public async Task<bool> TryMoveAsync(StoreSession db, long from, long to, FeedRow witness) =>
+    /// <summary>Moves the cursor by compare-and-set within the caller's transaction.</summary>
+    public async Task<bool> TryMoveAsync(StoreSession db, long from, long to, FeedRow lastRead) =>
         await db.RunAsync(
                 $"""
                 UPDATE {_cursors} SET position = @to
-                WHERE name = @name AND position = @from AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @witness AND created = @created)
+                WHERE name = @name AND position = @from
+                    AND EXISTS (SELECT 1 FROM {_journal} WHERE ordering = @witness AND created = @created)
                 """,
                 ("name", name),
                 ("from", from),
                 ("to", to),
-                ("witness", witness.Position),
-                ("created", witness.Created)
+                ("witness", lastRead.Position),
+                ("created", lastRead.Created)
             )
             .ConfigureAwait(false) == 1;
 }

@@ -8,41 +8,48 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Feed;
 
-/// <summary>Makes one attempt to give an event to a handler. Thread-safe.</summary>
+/// <summary>Makes single attempts to deliver events to one feed handler. Thread-safe.</summary>
 internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServiceProvider services, ILogger log)
 {
-    private const int AbandonedCallsMax = 100;
+    private const int MaxAbandonedCalls = 100;
 
-    private readonly ApplicationCalls _calls = CallsOf(setup, services);
+    private readonly ApplicationCalls _calls = CreateCalls(setup, services);
 
-    /// <summary>An event that hangs at each attempt would otherwise use up the calls of all rooms.</summary>
-    private readonly ApplicationCalls _lateCalls = CallsOf(setup, services);
+    /// <summary>
+    /// A separate call limit for events that keep failing. An event that hangs on every attempt would otherwise use up
+    /// the calls of all rooms.
+    /// </summary>
+    private readonly ApplicationCalls _stuckCalls = CreateCalls(setup, services);
 
-    private volatile ReceiverPause _receiver = new();
+    private volatile ReceiverPause _receiverPause = new();
 
-    /// <summary>How long the receiver still wants no request; zero or less for none.</summary>
-    public TimeSpan Pause => _receiver.Left;
+    /// <summary>
+    /// The remaining time for which the receiver has asked not to be called, or zero or less for none.
+    /// </summary>
+    public TimeSpan Pause => _receiverPause.Left;
 
-    public void EndPause() => _receiver = new ReceiverPause();
+    public void EndPause() => _receiverPause = new ReceiverPause();
 
-    /// <summary>Returns null if the event is done, and else the failure.</summary>
-    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    /// <summary>
+    /// Attempts to deliver an event. Returns null if it was handled or is not wanted, and otherwise the failure.
+    /// </summary>
+    /// <exception cref="OperationCanceledException">The attempt was cancelled.</exception>
     public async Task<StuckEvent?> AttemptAsync(FeedTurn turn, FeedRow row, CancellationToken cancel)
     {
         try
         {
-            if (await EventOfAsync(row).ConfigureAwait(false) is not { } happened)
+            if (await BuildEventAsync(row).ConfigureAwait(false) is not { } feedEvent)
                 return null;
             if (setup.Recipients is null)
-                await CallAsync(turn, happened, "", cancel).ConfigureAwait(false);
+                await CallAsync(turn, feedEvent, "", cancel).ConfigureAwait(false);
             else
-                await CallForEachAsync(turn, happened, cancel).ConfigureAwait(false);
+                await CallForEachAsync(turn, feedEvent, cancel).ConfigureAwait(false);
             return null;
         }
         catch (Exception cause)
         {
             cancel.ThrowIfCancellationRequested();
-            _receiver.Note(cause);
+            _receiverPause.Note(cause);
             var stuck = StuckEvent.After(turn.Stuck, row, cause, DateTimeOffset.UtcNow);
             if (_calls.IsTimeToReport())
                 log.FeedFailed(
@@ -61,18 +68,18 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
     public void ReportSkipped(StuckEvent stuck) =>
         log.FeedSkipped(setup.Name, stuck.Id, OneLine.Of(stuck.Room), stuck.Seq, stuck.Attempts);
 
-    private static ApplicationCalls CallsOf(FeedSetup setup, IServiceProvider services) =>
-        new(services, setup.Options.Timeout, setup.Options.Concurrency + AbandonedCallsMax);
+    private static ApplicationCalls CreateCalls(FeedSetup setup, IServiceProvider services) =>
+        new(services, setup.Options.Timeout, setup.Options.Concurrency + MaxAbandonedCalls);
 
-    /// <summary>Null if the handler does not want it.</summary>
-    private async ValueTask<FeedEvent?> EventOfAsync(FeedRow row)
+    /// <summary>
+    /// Builds the event for the handler from a journal row. Returns null if the handler does not want it.
+    /// </summary>
+    private async ValueTask<FeedEvent?> BuildEventAsync(FeedRow row)
     {
         var room = row.Room!;
         var item = row.Item ?? throw new InvalidDataException($"The event cannot be read. {row.Fault}");
-        if (
-            setup.WaitsForStreams
-            && item.Event is (SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 })
-        )
+        var isStreamed = item.Event is SaidEvent { Stream: StreamState.Open } or SaidEvent { EndedBy: > 0 };
+        if (setup.WaitsForStreams && isStreamed)
             return null;
         if (item.Event is EditedEvent edit)
         {
@@ -86,75 +93,44 @@ internal sealed class FeedDelivery(FeedSetup setup, RoomJournal journal, IServic
                     };
         }
 
-        var happened = FeedEvent.Of(room, item);
-        return setup.Wants?.Invoke(happened) == false ? null : happened;
+        var feedEvent = FeedEvent.Of(room, item);
+        return setup.Wants?.Invoke(feedEvent) == false ? null : feedEvent;
     }
 
-    /// <summary>Each recipient has a time limit of their own, and a retry goes on with the one that failed.</summary>
-    private async Task CallForEachAsync(FeedTurn turn, FeedEvent happened, CancellationToken cancel)
+    /// <summary>
+    /// Calls the handler once for each recipient. Each call has its own timeout, and a retry continues with the
+    /// recipient that failed.
+    /// </summary>
+    private async Task CallForEachAsync(FeedTurn turn, FeedEvent feedEvent, CancellationToken cancel)
     {
         var readAt = Stopwatch.GetTimestamp();
-        foreach (var user in await setup.Recipients!(services, happened, cancel).ConfigureAwait(false))
+        foreach (var user in await setup.Recipients!(services, feedEvent, cancel).ConfigureAwait(false))
         {
             if (turn.Served.Contains(user))
                 continue;
             if (Stopwatch.GetElapsedTime(readAt) > FreshRows.FreshFor)
             {
-                // It may have been deleted during the calls for other recipients.
-                var seq = happened.Entry.Seq;
-                if (await journal.FindAsync(happened.Room, seq).ConfigureAwait(false) is { } stored)
-                    happened = FeedEvent.Of(happened.Room, stored.ToItem(seq));
-                if (setup.Wants?.Invoke(happened) == false)
+                // The message may have been deleted during the calls for other recipients.
+                var seq = feedEvent.Entry.Seq;
+                if (await journal.FindAsync(feedEvent.Room, seq).ConfigureAwait(false) is { } stored)
+                    feedEvent = FeedEvent.Of(feedEvent.Room, stored.ToItem(seq));
+                if (setup.Wants?.Invoke(feedEvent) == false)
                     return;
                 readAt = Stopwatch.GetTimestamp();
             }
 
-            await CallAsync(turn, happened, user, cancel).ConfigureAwait(false);
+            await CallAsync(turn, feedEvent, user, cancel).ConfigureAwait(false);
             turn.Served.Add(user);
         }
     }
 
-    private Task<bool> CallAsync(FeedTurn turn, FeedEvent happened, string recipient, CancellationToken cancel) =>
-        (turn.Stuck is { IsLasting: true } ? _lateCalls : _calls).RunAsync(
-            async (scope, limit) =>
+    private Task<bool> CallAsync(FeedTurn turn, FeedEvent feedEvent, string recipient, CancellationToken cancel) =>
+        (turn.Stuck is { IsLasting: true } ? _stuckCalls : _calls).RunAsync(
+            async (scope, timeout) =>
             {
-                await setup.Handle(scope, happened, recipient, limit).ConfigureAwait(false);
+                await setup.Handle(scope, feedEvent, recipient, timeout).ConfigureAwait(false);
                 return true;
             },
             cancel
         );
-}
-
-internal static partial class FeedLog
-{
-    [LoggerMessage(
-        2310,
-        LogLevel.Warning,
-        "Feed handler {Name} failed at event {Event} ({Room}, seq {Seq}) in attempt {Attempts} since {Since:u}, "
-            + "and gets it again. Further failures are logged every 10 s."
-    )]
-    public static partial void FeedFailed(
-        this ILogger log,
-        Exception cause,
-        string name,
-        Guid @event,
-        string room,
-        long seq,
-        int attempts,
-        DateTimeOffset since
-    );
-
-    [LoggerMessage(
-        2340,
-        LogLevel.Information,
-        "Feed handler {Name} skips event {Event} ({Room}, seq {Seq}) after {Attempts} attempts, as an operator has asked."
-    )]
-    public static partial void FeedSkipped(
-        this ILogger log,
-        string name,
-        Guid @event,
-        string room,
-        long seq,
-        int attempts
-    );
 }

@@ -19,10 +19,12 @@ internal sealed class FeedFeature(
     PresenceFeature presence
 ) : NodeFeature, IPreparationStep
 {
-    /// <summary>Announced by nodes that record stuck events, and retry or skip them for an operator.</summary>
+    /// <summary>
+    /// The capability of nodes that record stuck events, and retry or skip them at an operator's request.
+    /// </summary>
     public const string Capability = "actorcluster:feed";
 
-    /// <summary>A handler's name follows it in the name of its controller.</summary>
+    /// <summary>The name of a handler's controller is this prefix followed by the handler's name.</summary>
     public const string ControllerPrefix = "feed-";
 
     public static readonly IReadOnlyList<Migration> Tables =
@@ -30,37 +32,42 @@ internal sealed class FeedFeature(
         new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckTable(store).Statement]),
     ];
 
-    private const int NameCharactersMax = 59;
+    private const int MaxNameLength = 59;
 
     private readonly List<FeedSetup> _setups = [];
-    private readonly Dictionary<string, FeedPump> _pumps = [];
+    private readonly Dictionary<string, FeedPump> _controllers = [];
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => _pumps.Values.Select(pump => pump.Warning);
+    public override IEnumerable<string?> Warnings => _controllers.Values.Select(controller => controller.Warning);
 
-    /// <exception cref="ClusterStartException">Its name or options are invalid.</exception>
+    /// <exception cref="ClusterStartException">The handler's name or options are invalid.</exception>
     public void Add(FeedSetup setup)
     {
-        List<string> faults = [.. setup.Options.Faults()];
-        if (!PlainName.Is(setup.Name) || setup.Name.Length > NameCharactersMax)
-            faults.Add(
-                $"give a name of 1 to {NameCharactersMax} letters, digits, '-', '_' or '.', the first a letter or digit."
+        List<string> errors = [.. setup.Options.Faults()];
+        if (!PlainName.Is(setup.Name) || setup.Name.Length > MaxNameLength)
+            errors.Add(
+                $"give a name of 1 to {MaxNameLength} letters, digits, '-', '_' or '.', "
+                    + "the first a letter or digit."
             );
         if (_setups.Exists(known => known.Name == setup.Name))
-            faults.Add("there are two with that name; give one of them another.");
-        if (faults.Count > 0)
+            errors.Add("there are two with that name; give one of them another.");
+        if (errors.Count > 0)
             throw new ClusterStartException(
-                string.Join('\n', faults.Select(fault => $"Feed handler '{setup.Name}': {fault}"))
+                string.Join('\n', errors.Select(error => $"Feed handler '{setup.Name}': {error}"))
             );
         _setups.Add(setup);
     }
 
-    /// <summary>Adds a feed that tells a handler of the messages that users miss.</summary>
+    /// <summary>Adds a feed that calls a handler for each message that a user has missed while offline.</summary>
     /// <inheritdoc cref="Add" path="/exception" />
-    public void AddMissed(string name, FeedOptions options, Func<IServiceProvider, IMissedMessageHandler> make) =>
-        AddMissed(name, options, (scope, sent, user, cancel) =>
-            make(scope).HandleAsync(new(user, sent.Room, sent.Entry), cancel)
+    public void AddMissed(
+        string name,
+        FeedOptions options,
+        Func<IServiceProvider, IMissedMessageHandler> createHandler
+    ) =>
+        AddMissed(name, options, (scope, message, user, cancel) =>
+            createHandler(scope).HandleAsync(new(user, message.Room, message.Entry), cancel)
         );
 
     private void AddMissed(
@@ -71,9 +78,9 @@ internal sealed class FeedFeature(
         Add(
             new FeedSetup(name, options, handle)
             {
-                Recipients = (services, sent, cancel) =>
+                Recipients = (services, message, cancel) =>
                     MissedMessages.ByWhomAsync(
-                        sent,
+                        message,
                         journal.Mentions,
                         services.GetRequiredService<IPresence>(),
                         cancel
@@ -92,7 +99,7 @@ internal sealed class FeedFeature(
         if (options.Types.Any(type => type != WebhookBody.Missed))
         {
             Add(
-                new FeedSetup(feed, options.Feed, (_, happened, _, cancel) => sender.HandleAsync(happened, cancel))
+                new FeedSetup(feed, options.Feed, (_, feedEvent, _, cancel) => sender.HandleAsync(feedEvent, cancel))
                 {
                     Wants = sender.Wants,
                     WaitsForStreams = true,
@@ -101,8 +108,8 @@ internal sealed class FeedFeature(
         }
 
         if (options.Types.Contains(WebhookBody.Missed))
-            AddMissed($"{feed}-missed", options.Feed, (_, sent, user, cancel) =>
-                sender.HandleMissedAsync(sent, user, cancel)
+            AddMissed($"{feed}-missed", options.Feed, (_, message, user, cancel) =>
+                sender.HandleMissedAsync(message, user, cancel)
             );
     }
 
@@ -115,18 +122,27 @@ internal sealed class FeedFeature(
         foreach (var setup in _setups)
         {
             var log = context.Services.GetRequiredService<ILogger<IFeedHandler>>();
-            var pump = _pumps[setup.Name] = new FeedPump(setup, journal, context.Tasks, context.Services, log);
-            controllers.Add(ControllerPrefix + setup.Name, null, _ => pump, alwaysFailsOver: true);
+            var controller = _controllers[setup.Name] = new FeedPump(
+                setup,
+                journal,
+                context.Tasks,
+                context.Services,
+                log
+            );
+            controllers.Add(ControllerPrefix + setup.Name, null, _ => controller, alwaysFailsOver: true);
         }
         node.Meters.ShowSeconds(
             "feed.lag",
             "The age of the oldest event that a feed handler has not handled.",
             "actorcluster.feed.name",
-            () => _pumps.Select(pump => (pump.Key, pump.Value.Lag))
+            () => _controllers.Select(controller => (controller.Key, controller.Value.Lag))
         );
     }
 
-    /// <summary>A new handler's cursor is made before this node serves, so that it gets all that is sent through this node.</summary>
+    /// <summary>
+    /// Creates the cursors of new handlers before this node serves, so that they receive everything that is sent
+    /// through this node.
+    /// </summary>
     public override IPreparationStep? Schema(NodeContext context) => _setups.Count > 0 ? this : null;
 
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)

@@ -1,7 +1,7 @@
 namespace ActorCluster.Feed;
 
 /// <summary>
-/// What a run knows no longer holds: the database has lost rows, or another node has moved the cursor. The next run
-/// begins with what is stored.
+/// The state of a <see cref="FeedRun"/> is no longer valid, because the database has lost rows or another node has
+/// moved the cursor. The next run starts from the stored progress.
 /// </summary>
 internal sealed class FeedOutdatedException : Exception;

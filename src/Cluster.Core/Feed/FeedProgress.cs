@@ -3,18 +3,23 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
 
-/// <summary>How far a handler has come. A waiting room holds the cursor back; this says what is done beyond it.</summary>
-/// <param name="ReadTo">All events up to this position are done, except in the rooms that wait.</param>
-/// <param name="Waiting">The position of the first waiting event of each such room, ascending.</param>
+/// <summary>
+/// The progress of a feed handler. A room with a waiting event holds the cursor back, so this also records which events
+/// after the cursor are already handled.
+/// </summary>
+/// <param name="ReadTo">All events up to this position are handled, except in the waiting rooms.</param>
+/// <param name="Waiting">The position of the first waiting event of each such room, in ascending order.</param>
 internal sealed record FeedProgress(long ReadTo, IReadOnlyList<long> Waiting)
 {
-    /// <summary>The position up to which all events are done.</summary>
+    /// <summary>The position up to which all events are handled.</summary>
     public long Cursor => Waiting.Count > 0 ? Waiting[0] - 1 : ReadTo;
 
     public bool IsSameAs(FeedProgress other) => ReadTo == other.ReadTo && Waiting.SequenceEqual(other.Waiting);
 }
 
-/// <summary>One row for each handler, with its <see cref="FeedProgress"/> when rooms last waited.</summary>
+/// <summary>
+/// Stores one row for each handler, with its <see cref="FeedProgress"/> from the last time that rooms were waiting.
+/// </summary>
 internal sealed class FeedProgressTable(StoreAddress store)
 {
     private readonly string _table = store.Table("ac_feed_progress");
@@ -22,7 +27,10 @@ internal sealed class FeedProgressTable(StoreAddress store)
     public string Statement =>
         $"CREATE TABLE IF NOT EXISTS {_table}(name TEXT PRIMARY KEY, read_to BIGINT NOT NULL, waiting TEXT NOT NULL)";
 
-    /// <summary>A row counts only with the cursor that was saved with it: 0.2.1 moves the cursor alone.</summary>
+    /// <summary>
+    /// Loads the progress. A row is valid only if it matches the cursor, because 0.2.1 moves the cursor without
+    /// updating the row.
+    /// </summary>
     public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
     {
         var stored = await db.ReadAsync(
@@ -34,7 +42,9 @@ internal sealed class FeedProgressTable(StoreAddress store)
         return stored.Find(progress => progress.Cursor == cursor) ?? new FeedProgress(cursor, []);
     }
 
-    /// <summary>Without waiting rooms the cursor says it all, and nothing is written.</summary>
+    /// <summary>
+    /// Saves the progress. If no room is waiting, the cursor alone describes it, and nothing is written.
+    /// </summary>
     public Task SaveAsync(StoreSession db, string name, FeedProgress progress) =>
         progress.Waiting.Count == 0
             ? Task.CompletedTask

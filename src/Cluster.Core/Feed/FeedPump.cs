@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Feed;
 
-/// <summary>The controller of one feed handler. It keeps a <see cref="FeedRun"/> going, and reports on it.</summary>
+/// <summary>
+/// The controller of one feed handler. It keeps a <see cref="FeedRun"/> going, and reports its lag and warnings.
+/// </summary>
 internal sealed class FeedPump(
     FeedSetup setup,
     RoomJournal journal,
@@ -18,19 +20,21 @@ internal sealed class FeedPump(
 ) : IController
 {
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_touchEvery = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_touchInterval = TimeSpan.FromHours(1);
 
     private readonly FeedDelivery _delivery = new(setup, journal, services, log);
     private long? _touchedAt;
     private volatile bool _isRunning;
 
-    /// <summary>The last run that has made a step. It stays while the next ones fail.</summary>
+    /// <summary>The last run that completed a step. It is kept for reporting while later runs fail.</summary>
     private volatile FeedRun? _run;
 
     /// <summary>When the last step succeeded, in ticks.</summary>
     private long _steppedAt;
 
-    /// <summary>The age of the oldest event that is not handled, in seconds; null while it runs on another node.</summary>
+    /// <summary>
+    /// The age of the oldest unhandled event in seconds, or null while the handler does not run on this node.
+    /// </summary>
     public double? Lag
     {
         get
@@ -41,13 +45,14 @@ internal sealed class FeedPump(
             if (_run?.BehindSince is > 0 and var written)
                 return Math.Max(0, TimeSpan.FromTicks(now - written).TotalSeconds);
 
-            // While it cannot read, an event may have waited since its last step.
+            // While the journal cannot be read, an event may have been waiting since the last step.
             var unread = TimeSpan.FromTicks(now - Volatile.Read(ref _steppedAt));
             return unread > s_restartPause ? unread.TotalSeconds : 0;
         }
     }
 
-    private long Losses => journal.Losses;
+    /// <summary>A counter that increases whenever the database has lost commits.</summary>
+    private long CommitLosses => journal.Losses;
 
     public string? Warning => _isRunning && _run is { } run ? WarningOf(run.Backlog) : null;
 
@@ -56,12 +61,12 @@ internal sealed class FeedPump(
         _run = null;
         Volatile.Write(ref _steppedAt, DateTime.UtcNow.Ticks);
         _isRunning = true;
-        var follower = new Follower(this, new StoreLine(journal.Store), term);
+        var runner = new TermRunner(this, new StoreLine(journal.Store), term);
         var task = new BackgroundTask(
             $"feed-{setup.Name}",
             "All events of a feed handler wait",
             s_restartPause,
-            follower.StepAsync
+            runner.StepAsync
         )
         {
             FirstAfter = TimeSpan.Zero,
@@ -75,8 +80,8 @@ internal sealed class FeedPump(
         {
             _isRunning = false;
 
-            // A controller must end at once, which a call to the database may not.
-            _ = Task.Run(follower.EndAsync, CancellationToken.None);
+            // A controller must end immediately, but a database call may not, so the cleanup is not awaited.
+            _ = Task.Run(runner.EndAsync, CancellationToken.None);
         }
     }
 
@@ -88,65 +93,70 @@ internal sealed class FeedPump(
             .Select(turn => turn.Stuck)
             .OfType<StuckEvent>()
             .FirstOrDefault(stuck => stuck.IsLasting || isPausedLong);
-        var others =
-            isPausedLong ? " All other rooms wait too, for the receiver's Retry-After."
-            : backlog.IsFull ? $" All other rooms wait too, because {FeedBacklog.RoomsMax} rooms are behind."
-            : "";
-        return oldest is null ? null : oldest.Warning(setup.Name) + others;
+        if (oldest is null)
+            return null;
+        var warning = oldest.Warning(setup.Name);
+        if (isPausedLong)
+            return $"{warning} All other rooms wait too, for the receiver's Retry-After.";
+        if (backlog.IsFull)
+            return $"{warning} All other rooms wait too, because {FeedBacklog.RoomsMax} rooms are behind.";
+        return warning;
     }
 
-    private FeedRun NewRun(StoreLine line, ControllerTerm term, CancellationToken stop) =>
-        new(setup, line, _delivery, term, stop);
+    private FeedRun NewRun(StoreLine connection, ControllerTerm term, CancellationToken stop) =>
+        new(setup, connection, _delivery, term, stop);
 
-    private async Task TouchIfDueAsync(StoreLine line)
+    private async Task TouchIfDueAsync(StoreLine connection)
     {
-        if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchEvery)
+        if (_touchedAt is { } last && Stopwatch.GetElapsedTime(last) < s_touchInterval)
             return;
-        await new FeedCursor(line, setup.Name).TouchAsync().ConfigureAwait(false);
+        await new FeedCursor(connection, setup.Name).TouchAsync().ConfigureAwait(false);
         _touchedAt = Stopwatch.GetTimestamp();
     }
 
     /// <summary>
-    /// The steps of one term. After a failure, and when the database has lost commits, it reads the stored progress again.
+    /// Runs the steps of one controller term. After a failure, or when the database has lost commits, it starts a new
+    /// <see cref="FeedRun"/> from the stored progress.
     /// </summary>
-    private sealed class Follower(FeedPump pump, StoreLine line, ControllerTerm term)
+    private sealed class TermRunner(FeedPump controller, StoreLine connection, ControllerTerm term)
     {
         private Task _step = Task.CompletedTask;
         private FeedRun? _run;
-        private long _losses;
+        private long _commitLosses;
 
         public Task<NextStep> StepAsync(CancellationToken stop)
         {
-            var step = FollowAsync(stop);
+            var step = RunStepAsync(stop);
             _step = step;
             return step;
         }
 
         public async Task EndAsync()
         {
-            await _step.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The term is over, and the next one repeats it.
+            // A failure is ignored, because the term is over and the next term repeats the step.
+            await _step.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await EndRunAsync().ConfigureAwait(false);
-            await line.DisposeAsync().ConfigureAwait(false);
+            await connection.DisposeAsync().ConfigureAwait(false);
         }
 
-        private async Task<NextStep> FollowAsync(CancellationToken stop)
+        private async Task<NextStep> RunStepAsync(CancellationToken stop)
         {
             try
             {
-                if (_losses != pump.Losses)
+                if (_commitLosses != controller.CommitLosses)
                     await EndRunAsync().ConfigureAwait(false);
                 if (_run is null)
                 {
-                    _losses = pump.Losses;
-                    _run = pump.NewRun(line, term, stop);
+                    _commitLosses = controller.CommitLosses;
+                    _run = controller.NewRun(connection, term, stop);
                     await _run.LoadAsync().ConfigureAwait(false);
                 }
 
-                await pump.TouchIfDueAsync(line).ConfigureAwait(false);
+                await controller.TouchIfDueAsync(connection).ConfigureAwait(false);
                 var pause = await _run.StepAsync().ConfigureAwait(false);
                 stop.ThrowIfCancellationRequested();
-                pump._run = _run;
-                Volatile.Write(ref pump._steppedAt, DateTime.UtcNow.Ticks);
+                controller._run = _run;
+                Volatile.Write(ref controller._steppedAt, DateTime.UtcNow.Ticks);
                 return NextStep.After(pause);
             }
             catch (Exception cause)

@@ -7,14 +7,19 @@ using Google.Protobuf;
 
 namespace ActorCluster.Feed;
 
-/// <summary>A row of the journal.</summary>
-/// <param name="Position">Its <c>ordering</c>.</param>
-/// <param name="Created">When it was written, in ticks.</param>
-/// <param name="Room">Null if it is no event for the feed, such as one of the application's own persistent actors.</param>
-/// <param name="Item">The event; null without a room, or if it cannot be read.</param>
+/// <summary>A row of the journal, as the feed reads it.</summary>
+/// <param name="Position">The row's journal position (<c>ordering</c>).</param>
+/// <param name="Created">When the row was written, in ticks.</param>
+/// <param name="Room">
+/// The room's key, or null if the row is not for the feed, such as an event of the application's own persistent actors.
+/// </param>
+/// <param name="Item">The event, or null if there is no room or the event cannot be read.</param>
 internal readonly record struct FeedRow(long Position, long Created, string? Room, RoomItem? Item)
 {
-    /// <summary>A starting node writes it and deletes it again. SQLite then reuses its position, so no cursor may rest on it.</summary>
+    /// <summary>
+    /// Whether the row belongs to a readiness probe, which a starting node writes and deletes again. SQLite then reuses
+    /// its position, so a cursor must never point to it.
+    /// </summary>
     public bool IsTemporary { get; init; }
 
     public long Seq { get; init; }
@@ -22,33 +27,45 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
     /// <summary>The size of the stored event.</summary>
     public int Bytes { get; init; }
 
-    /// <summary>Why the event cannot be read: it is damaged, or a later release wrote it.</summary>
+    /// <summary>
+    /// Why the event cannot be read, or null if it can. It may be damaged, or written by a later release.
+    /// </summary>
     public string? Fault { get; init; }
 
     public long AtUnixMs => Item?.AtUnixMs ?? new DateTimeOffset(Created, TimeSpan.Zero).ToUnixTimeMilliseconds();
 }
 
-/// <summary>Reads the journal in the order of its positions, and never passes one that a transaction may still fill.</summary>
+/// <summary>
+/// Reads the journal in the order of its positions. It never skips a missing position that an open transaction may
+/// still fill.
+/// </summary>
 /// <remarks>
-/// <see cref="JournalPositions"/> explains when a missing position is final. <see cref="ReadAsync"/> takes one call at a
-/// time; the other methods are thread-safe. All throw <see cref="DbException"/> while the database is unavailable.
+/// <see cref="JournalPositions"/> explains when a gap is final. <see cref="ReadAsync"/> must not be called
+/// concurrently; the other methods are thread-safe. All throw <see cref="DbException"/> while the database is
+/// unavailable.
 /// </remarks>
 internal sealed class FeedReader(StoreAddress store)
 {
     public const int RowsMax = 5_000;
 
-    private const int BytesMax = 8 * 1024 * 1024;
-    private const int ConnectionsMax = 4;
+    private const int MaxBytesPerRead = 8 * 1024 * 1024;
+    private const int MaxConnections = 4;
 
-    private readonly StoreReader _reader = new(store, ConnectionsMax);
+    private readonly StoreReader _reader = new(store, MaxConnections);
     private readonly string _journal = store.Table(JournalSchema.Journal);
+
+    /// <summary>The position up to which all gaps are known to be final.</summary>
     private long _settled;
+
+    /// <summary>The position that becomes settled once these open transactions have ended.</summary>
     private (long Position, List<string> Writers)? _awaited;
 
-    /// <summary>When the first row was written that the last read has held back, in ticks; 0 for none.</summary>
+    /// <summary>
+    /// When the first row that the last read held back was written, in ticks, or 0 if it held none back.
+    /// </summary>
     public long HeldBackSince { get; private set; }
 
-    /// <summary>The rows that follow a position, as far as no other can appear between them.</summary>
+    /// <summary>Reads the rows after a position, up to the first gap in which another row may still appear.</summary>
     public async Task<List<FeedRow>> ReadAsync(long after)
     {
         if (
@@ -59,7 +76,7 @@ internal sealed class FeedReader(StoreAddress store)
             _settled = position;
             _awaited = null;
         }
-        var rows = await RowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after))
+        var rows = await ReadRowsAsync($"ordering > @after ORDER BY ordering LIMIT {RowsMax}", ("after", after))
             .ConfigureAwait(false);
         var safe = store.Engine.HasOneWriter ? rows.Count : SafeCount(rows, after, _settled);
         HeldBackSince = safe < rows.Count ? rows[safe].Created : 0;
@@ -68,19 +85,18 @@ internal sealed class FeedReader(StoreAddress store)
         return [.. rows.Take(safe).Where(row => !row.IsTemporary)];
     }
 
-    /// <summary>The rows at some positions, in their order; only the first ones if they are large.</summary>
+    /// <summary>
+    /// Reads the rows at the given positions, in order. If they are large, only the first ones are returned.
+    /// </summary>
     public Task<List<FeedRow>> AtAsync(IEnumerable<long> positions) =>
-        RowsAsync($"ordering IN ({ListOf(positions)}) ORDER BY ordering");
+        ReadRowsAsync($"ordering IN ({ListOf(positions)}) ORDER BY ordering");
 
-    /// <summary>All rows that exist at ascending positions, without their content.</summary>
+    /// <summary>Reads all existing rows at the given ascending positions, and drops their content.</summary>
     public async Task<List<FeedRow>> AllAtAsync(IReadOnlyList<long> positions)
     {
         var all = new List<FeedRow>();
-        for (
-            var after = 0L;
-            positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next;
-
-        )
+        var after = 0L;
+        while (positions.Where(position => position > after).Take(RowsMax).ToList() is { Count: > 0 } next)
         {
             var rows = await AtAsync(next).ConfigureAwait(false);
             all.AddRange(rows.Select(row => row with { Item = null }));
@@ -89,16 +105,22 @@ internal sealed class FeedReader(StoreAddress store)
         return all;
     }
 
-    /// <summary>The next events of one room, up to a position that <see cref="ReadAsync"/> has passed.</summary>
+    /// <summary>
+    /// Reads the next events of one room, up to a position that <see cref="ReadAsync"/> has already passed. The
+    /// <c>+ 0</c> in the SQL keeps the database from choosing the index on <c>ordering</c>.
+    /// </summary>
     public Task<List<FeedRow>> OfRoomAsync(string room, long afterSeq, long upTo, int count) =>
-        RowsAsync(
-            $"persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo ORDER BY sequence_number LIMIT {count}",
+        ReadRowsAsync(
+            $"""
+            persistence_id = @id AND sequence_number > @seq AND ordering + 0 <= @upTo
+            ORDER BY sequence_number LIMIT {count}
+            """,
             ("id", RoomJournal.IdOf(room)),
             ("seq", afterSeq),
             ("upTo", upTo)
-        ); // The addition keeps the planner off the index of positions.
+        );
 
-    /// <summary>Whether the database still has a row.</summary>
+    /// <summary>Returns whether the database still has a row that was read earlier.</summary>
     public async Task<bool> HasAsync(FeedRow row) =>
         (
             await _reader
@@ -113,11 +135,11 @@ internal sealed class FeedReader(StoreAddress store)
                 .ConfigureAwait(false)
         ).Count > 0;
 
-    /// <summary>Positions with commas between them.</summary>
+    /// <summary>Formats positions as a comma-separated list.</summary>
     public static string ListOf(IEnumerable<long> positions) =>
         string.Join(',', positions.Select(position => position.ToString(CultureInfo.InvariantCulture)));
 
-    /// <summary>How many rows come before the first gap that is not known to be final.</summary>
+    /// <summary>Returns the number of rows before the first gap that is not known to be final.</summary>
     internal static int SafeCount(List<FeedRow> rows, long after, long settled)
     {
         var count = 0;
@@ -126,7 +148,7 @@ internal sealed class FeedReader(StoreAddress store)
         return count;
     }
 
-    private static FeedRow RowOf(DbDataReader row)
+    private static FeedRow ParseRow(DbDataReader row)
     {
         var id = row.GetString(2);
         var isTemporary = id.StartsWith(RoomJournal.ProbePrefix, StringComparison.Ordinal);
@@ -149,10 +171,13 @@ internal sealed class FeedReader(StoreAddress store)
         }
     }
 
-    private Task<List<FeedRow>> RowsAsync(string which, params (string Name, object Value)[] values) =>
+    private Task<List<FeedRow>> ReadRowsAsync(string conditionAndOrder, params (string Name, object Value)[] values) =>
         _reader.RunAsync(
             new StoreStatement(
-                $"SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message FROM {_journal} WHERE {which}",
+                $"""
+                SELECT ordering, created, persistence_id, sequence_number, deleted, manifest, message FROM {_journal}
+                WHERE {conditionAndOrder}
+                """,
                 values
             ),
             async reader =>
@@ -160,10 +185,10 @@ internal sealed class FeedReader(StoreAddress store)
                 var rows = new List<FeedRow>();
                 for (
                     var bytes = 0L;
-                    bytes < BytesMax && await reader.ReadAsync().ConfigureAwait(false);
+                    bytes < MaxBytesPerRead && await reader.ReadAsync().ConfigureAwait(false);
                     bytes += rows[^1].Bytes
                 )
-                    rows.Add(RowOf(reader));
+                    rows.Add(ParseRow(reader));
                 return rows;
             }
         );

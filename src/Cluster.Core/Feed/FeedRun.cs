@@ -4,16 +4,19 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
 
-/// <summary>Follows the journal from what is stored: reads ahead, saves the progress, and obeys operators.</summary>
+/// <summary>
+/// One run of a feed handler, which starts from the stored progress. It reads the journal ahead of the workers, saves
+/// the progress, and carries out operators' requests to retry or skip stuck events.
+/// </summary>
 internal sealed class FeedRun : IAsyncDisposable
 {
     private static readonly TimeSpan s_busyPause = TimeSpan.FromMilliseconds(40);
     private static readonly TimeSpan s_idlePause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_idleAfter = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan s_saveEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_saveInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly string _name;
-    private readonly StoreLine _line;
+    private readonly StoreLine _connection;
     private readonly FeedDelivery _delivery;
     private readonly ControllerTerm _term;
     private readonly FeedCursor _cursor;
@@ -29,42 +32,50 @@ internal sealed class FeedRun : IAsyncDisposable
     private long _readTo;
     private long _unreadSince;
     private FeedRow _newest;
-    private FeedRow _newestOfARoom;
+    private FeedRow _newestRoomRow;
 
-    public FeedRun(FeedSetup setup, StoreLine line, FeedDelivery delivery, ControllerTerm term, CancellationToken stop)
+    public FeedRun(
+        FeedSetup setup,
+        StoreLine connection,
+        FeedDelivery delivery,
+        ControllerTerm term,
+        CancellationToken stop
+    )
     {
         _name = setup.Name;
-        _line = line;
+        _connection = connection;
         _delivery = delivery;
         _term = term;
-        _cursor = new FeedCursor(line, setup.Name);
-        _progressTable = new FeedProgressTable(line.Store);
-        _stuckTable = new StuckTable(line.Store);
-        _reader = new FeedReader(line.Store);
+        _cursor = new FeedCursor(connection, setup.Name);
+        _progressTable = new FeedProgressTable(connection.Store);
+        _stuckTable = new StuckTable(connection.Store);
+        _reader = new FeedReader(connection.Store);
         _workers = new FeedWorkers(setup, delivery, _reader, term, stop);
     }
 
-    /// <summary>Thread-safe.</summary>
+    /// <summary>The events that wait for delivery. Thread-safe.</summary>
     public FeedBacklog Backlog => _workers.Backlog;
 
-    /// <summary>When the oldest event was written that is not handled, in ticks; 0 for none. Thread-safe.</summary>
+    /// <summary>When the oldest unhandled event was written, in ticks, or 0 if there is none. Thread-safe.</summary>
     public long BehindSince =>
         Backlog.Heads() is [var oldest, ..] ? oldest.Slot.Created : Volatile.Read(ref _unreadSince);
 
     /// <summary>
-    /// A row that was read last: while the database has it, it has lost none of the earlier ones. The application's
-    /// actors delete their rows at any time, and that must not end a run that has calls under way.
+    /// A recently read row. As long as the database has it, the database has lost none of the earlier rows. While
+    /// deliveries are pending it is a room's row, because the application's actors may delete their rows at any time,
+    /// and that must not end a run with calls in progress.
     /// </summary>
-    private FeedRow Witness => Backlog.IsEmpty ? _newest : _newestOfARoom;
+    private FeedRow RollbackCheckRow => Backlog.IsEmpty ? _newest : _newestRoomRow;
 
     public async Task LoadAsync()
     {
         var cursor = await _cursor.LoadAsync().ConfigureAwait(false);
-        _saved = await _line.ReadAsync(db => _progressTable.LoadAsync(db, _name, cursor)).ConfigureAwait(false);
-        _savedStuck = await _line.WriteAsync(db => _stuckTable.LoadAsync(db, _name)).ConfigureAwait(false);
+        _saved = await _connection.ReadAsync(db => _progressTable.LoadAsync(db, _name, cursor)).ConfigureAwait(false);
+        _savedStuck = await _connection.WriteAsync(db => _stuckTable.LoadAsync(db, _name)).ConfigureAwait(false);
         var heads = await _reader.AllAtAsync(_saved.Waiting).ConfigureAwait(false);
 
-        // Only its row tells an event's room. The retention deletes it once a handler has not run for long.
+        // A waiting event's room is known only from its row, which the retention deletes if the handler has not run for
+        // a long time. In that case, start again from the cursor.
         if (heads.Count(head => head.Room is not null) < _saved.Waiting.Count)
         {
             _saved = new FeedProgress(cursor, []);
@@ -74,7 +85,7 @@ internal sealed class FeedRun : IAsyncDisposable
         _readTo = _saved.ReadTo;
         if (heads.Count == 0)
             return;
-        NoteRead([.. heads, .. await _reader.AtAsync([_readTo]).ConfigureAwait(false)]);
+        RememberNewest([.. heads, .. await _reader.AtAsync([_readTo]).ConfigureAwait(false)]);
         await _workers.ResumeAsync(heads, _readTo, _savedStuck).ConfigureAwait(false);
     }
 
@@ -94,18 +105,19 @@ internal sealed class FeedRun : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _workers.DisposeAsync();
 
-    /// <summary>Returns whether more rows are likely to wait.</summary>
+    /// <summary>Reads the next rows into the backlog. Returns whether more rows are likely to be waiting.</summary>
     private async Task<bool> ReadAsync()
     {
         var rows = await _reader.ReadAsync(_readTo).ConfigureAwait(false);
         if (rows.Count > 0)
         {
-            // A database that has gone back gives positions that were read already to other rows.
-            var isSaved = _saved.Cursor == _readTo; // Then the cursor has gone back too, and cannot be moved.
-            if (!isSaved && !await _reader.HasAsync(Witness).ConfigureAwait(false))
+            // A database that was rolled back reuses positions that were already read. If the cursor is up to date, no
+            // check is needed here: it was rolled back too, so the next attempt to move it fails.
+            var isSaved = _saved.Cursor == _readTo;
+            if (!isSaved && !await _reader.HasAsync(RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
             _workers.Add(rows);
-            NoteRead(rows);
+            RememberNewest(rows);
             _readTo = rows[^1].Position;
         }
 
@@ -116,43 +128,48 @@ internal sealed class FeedRun : IAsyncDisposable
         return hasMore;
     }
 
-    private void NoteRead(List<FeedRow> rows)
+    private void RememberNewest(List<FeedRow> rows)
     {
         _newest = rows[^1];
         if (rows.FindLastIndex(row => row.Room is not null) is >= 0 and var last)
-            _newestOfARoom = rows[last];
+            _newestRoomRow = rows[last];
     }
 
-    /// <summary>While no room waits, the cursor is all there is to save, and it is moved at once.</summary>
+    /// <summary>
+    /// Saves the progress. While no room is waiting, only the cursor needs saving, and it is moved immediately.
+    /// </summary>
     private async Task SaveIfDueAsync()
     {
         if (Backlog.IsEmpty && _savedStuck.Count == 0)
         {
             if (_saved.Cursor == _readTo)
                 return;
-            if (!await _cursor.TryMoveAsync(_saved.Cursor, _readTo, Witness).ConfigureAwait(false))
+            if (!await _cursor.TryMoveAsync(_saved.Cursor, _readTo, RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
             _saved = new FeedProgress(_readTo, []);
         }
         else
         {
-            if (Stopwatch.GetElapsedTime(_savedAt) < s_saveEvery)
+            if (Stopwatch.GetElapsedTime(_savedAt) < s_saveInterval)
                 return;
-            await _line.TransactAsync(SaveAsync).ConfigureAwait(false);
+            await _connection.TransactAsync(SaveAsync).ConfigureAwait(false);
         }
         _savedAt = Stopwatch.GetTimestamp();
     }
 
-    /// <summary>In one transaction, so that an operator learns of a skip only once the next node would honour it.</summary>
+    /// <summary>
+    /// Saves everything in one transaction, so that an operator learns of a skip only once the next node would also
+    /// honour it.
+    /// </summary>
     private async Task SaveAsync(StoreSession db)
     {
         if (_savedStuck.Count > 0)
-            await ObeyAsync(db).ConfigureAwait(false);
+            await ApplyOperatorRequestsAsync(db).ConfigureAwait(false);
         var heads = Backlog.Heads();
         var progress = new FeedProgress(_readTo, heads.ConvertAll(turn => turn.Slot.Position));
         if (!progress.IsSameAs(_saved))
         {
-            if (!await _cursor.TryMoveAsync(db, _saved.Cursor, progress.Cursor, Witness).ConfigureAwait(false))
+            if (!await _cursor.TryMoveAsync(db, _saved.Cursor, progress.Cursor, RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
             await _progressTable.SaveAsync(db, _name, progress).ConfigureAwait(false);
         }
@@ -166,27 +183,27 @@ internal sealed class FeedRun : IAsyncDisposable
         _savedStuck = stuck;
     }
 
-    private async Task ObeyAsync(StoreSession db)
+    private async Task ApplyOperatorRequestsAsync(StoreSession db)
     {
         foreach (var (id, request) in await _stuckTable.RequestsAsync(db, _name).ConfigureAwait(false))
         {
-            string answer;
+            string reply;
             if (request == StuckRequest.Retry && Backlog.Retry(id))
             {
-                answer = StuckRequest.None;
+                reply = StuckRequest.None;
             }
             else if (request == StuckRequest.Skip && Backlog.Skip(id) is { } skipped)
             {
-                answer = StuckRequest.Skipped;
+                reply = StuckRequest.Skipped;
                 _delivery.ReportSkipped(skipped);
             }
             else
             {
-                continue; // It is no longer stuck, so this save deletes its row.
+                continue; // The event is no longer stuck, so this save deletes its row.
             }
 
             _delivery.EndPause();
-            await _stuckTable.TrySetAsync(db, _name, id, request, answer).ConfigureAwait(false);
+            await _stuckTable.TrySetAsync(db, _name, id, request, reply).ConfigureAwait(false);
         }
     }
 }

@@ -1,22 +1,29 @@
 namespace ActorCluster.Feed;
 
-/// <summary>A feed handler as the application or the settings have given it.</summary>
-/// <param name="Name">The key of its cursor.</param>
-/// <param name="Options">Without faults.</param>
-/// <param name="Handle">Calls the handler with an event and one of its recipients, in the services of that call.</param>
+/// <summary>The registration of a feed handler, from the application's code or from the settings.</summary>
+/// <param name="Name">The handler's name, which is the key of its cursor.</param>
+/// <param name="Options">The handler's options, which <see cref="FeedFeature.Add"/> validates.</param>
+/// <param name="Handle">
+/// Calls the handler, given the services of the call's scope, an event and one of its recipients.
+/// </param>
 internal sealed record FeedSetup(
     string Name,
     FeedOptions Options,
     Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> Handle
 )
 {
-    /// <summary>The users for each of whom the handler is called; null calls it once, with the empty text.</summary>
+    /// <summary>
+    /// Returns the users for each of whom the handler is called. If null, the handler is called once, with an empty
+    /// recipient.
+    /// </summary>
     public Func<IServiceProvider, FeedEvent, CancellationToken, Task<List<string>>>? Recipients { get; init; }
 
-    /// <summary>Events for which it returns false are passed over; null takes all.</summary>
+    /// <summary>Returns whether the handler wants an event. If null, it gets all events.</summary>
     public Func<FeedEvent, bool>? Wants { get; init; }
 
-    /// <summary>A streamed message is delivered once, in place of the event that ends it.</summary>
+    /// <summary>
+    /// Whether a streamed message is delivered only once, in place of the event that ends its stream.
+    /// </summary>
     public bool WaitsForStreams { get; init; }
 
     /// <summary>How old an event must be before it is delivered.</summary>

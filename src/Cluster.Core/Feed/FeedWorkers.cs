@@ -3,12 +3,15 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Feed;
 
-/// <summary>Delivers the events of a backlog. A worker lives for as long as it finds a turn. One call at a time.</summary>
+/// <summary>
+/// Runs the worker tasks that deliver the events of a <see cref="FeedBacklog"/>. A worker runs for as long as it finds
+/// an event that is due. Not thread-safe.
+/// </summary>
 internal sealed class FeedWorkers : IAsyncDisposable
 {
-    private readonly long _origin = Stopwatch.GetTimestamp();
+    private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly List<Task> _workers = [];
-    private readonly CancellationTokenSource _ending;
+    private readonly CancellationTokenSource _stopping;
     private readonly FeedSetup _setup;
     private readonly FeedDelivery _delivery;
     private readonly FeedReader _reader;
@@ -27,16 +30,16 @@ internal sealed class FeedWorkers : IAsyncDisposable
         _delivery = delivery;
         _reader = reader;
         _term = term;
-        _ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        _stopping = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Backlog = new FeedBacklog(setup.Options.Concurrency);
         _rows = new FreshRows(reader, Backlog);
     }
 
     public FeedBacklog Backlog { get; }
 
-    private TimeSpan Now => Stopwatch.GetElapsedTime(_origin);
+    private TimeSpan Now => Stopwatch.GetElapsedTime(_startedAt);
 
-    /// <summary>Adds the rooms that waited when an earlier run saved its progress.</summary>
+    /// <summary>Adds the rooms that were waiting when an earlier run saved its progress.</summary>
     public async Task ResumeAsync(List<FeedRow> heads, long readTo, List<StuckEvent> stuck)
     {
         foreach (var head in heads)
@@ -44,7 +47,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
             var failure = stuck.Find(known => known.Position == head.Position);
             var turn = Backlog.Resume(head, DueAt(head) ?? TimeSpan.Zero, readTo, failure);
             if (failure is not null)
-                await RefillAsync(turn).ConfigureAwait(false); // It may be skipped before it runs.
+                await RefillAsync(turn).ConfigureAwait(false); // An operator may skip the event before it is retried.
         }
     }
 
@@ -59,18 +62,20 @@ internal sealed class FeedWorkers : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts the turns that are due, and returns when all workers have ended or the time is over.</summary>
+    /// <summary>
+    /// Starts workers for the turns that are due, and returns when all workers have ended or the time has passed.
+    /// </summary>
     /// <exception cref="System.Data.Common.DbException">The database was unavailable to a worker.</exception>
-    /// <exception cref="FeedOutdatedException">It has lost an event.</exception>
-    public async Task WorkAsync(TimeSpan within)
+    /// <exception cref="FeedOutdatedException">The database has lost an event.</exception>
+    public async Task WorkAsync(TimeSpan timeout)
     {
-        var cancel = _ending.Token;
+        var cancel = _stopping.Token;
         _rows.DropStale();
         while (Take(cancel) is { } turn)
             _workers.Add(Task.Run(() => RunAsync(turn, cancel), CancellationToken.None));
 
-        // Not WhenAll: each call would leave a continuation on a worker that runs for long.
-        var until = Now + within;
+        // Task.WhenAll is avoided, because each call would leave a continuation on a long-running worker.
+        var until = Now + timeout;
         foreach (var worker in _workers)
         {
             if (until - Now is not { Ticks: > 0 } left)
@@ -87,9 +92,9 @@ internal sealed class FeedWorkers : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _ending.CancelAsync().ConfigureAwait(false);
+        await _stopping.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(_workers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _ending.Dispose();
+        _stopping.Dispose();
     }
 
     private FeedTurn? Take(CancellationToken cancel) =>
@@ -110,16 +115,16 @@ internal sealed class FeedWorkers : IAsyncDisposable
         }
     }
 
-    /// <summary>An attempt that is cancelled if an operator skips the event.</summary>
+    /// <summary>Makes an attempt that is cancelled if an operator skips the event.</summary>
     private async Task<StuckEvent?> RetryAsync(FeedTurn turn, FeedRow row, Task skipped, CancellationToken cancel)
     {
         if (skipped.IsCompleted)
             return null;
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var attempt = _delivery.AttemptAsync(turn, row, ending.Token);
+        using var attemptCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var attempt = _delivery.AttemptAsync(turn, row, attemptCancellation.Token);
         if (await Task.WhenAny(attempt, skipped).ConfigureAwait(false) == attempt)
             return await attempt.ConfigureAwait(false);
-        await ending.CancelAsync().ConfigureAwait(false);
+        await attemptCancellation.CancelAsync().ConfigureAwait(false);
         await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return null;
     }
@@ -128,7 +133,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
     {
         while (Backlog.RefillFor(turn) is { } refill)
         {
-            _ending.Token.ThrowIfCancellationRequested();
+            _stopping.Token.ThrowIfCancellationRequested();
             var rows = await _reader
                 .OfRoomAsync(refill.Lane.Room, refill.AfterSeq, refill.UpTo, refill.Count)
                 .ConfigureAwait(false);
@@ -137,7 +142,10 @@ internal sealed class FeedWorkers : IAsyncDisposable
         }
     }
 
-    /// <summary>Null if the row is nothing for the handler. One that cannot be read may be, so it gets stuck.</summary>
+    /// <summary>
+    /// Returns when a row is due for delivery, or null if the handler does not want it. An unreadable row might be
+    /// wanted, so it is queued and gets stuck.
+    /// </summary>
     private TimeSpan? DueAt(FeedRow row)
     {
         if (row.Room is null)
@@ -147,7 +155,9 @@ internal sealed class FeedWorkers : IAsyncDisposable
             return null;
         if (_setup.Delay <= TimeSpan.Zero)
             return TimeSpan.Zero;
-        var early = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
-        return Now + (early < _setup.Delay ? early : _setup.Delay); // The room's node may have a fast clock.
+        var remaining = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
+
+        // The wait is capped, because the clock of the room's node may be ahead.
+        return Now + (remaining < _setup.Delay ? remaining : _setup.Delay);
     }
 }

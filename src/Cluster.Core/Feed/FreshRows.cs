@@ -3,23 +3,23 @@ using System.Diagnostics;
 namespace ActorCluster.Feed;
 
 /// <summary>
-/// Keeps the content of events for a moment after it was read. What is older is read again before it is delivered,
-/// because it may have been deleted or erased since. Thread-safe.
+/// Caches the content of events for a moment after it was read. Older content is read again before it is delivered,
+/// because the message may have been deleted or erased since. Thread-safe.
 /// </summary>
 internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
 {
     public static readonly TimeSpan FreshFor = TimeSpan.FromMilliseconds(100);
 
-    private const int BytesMax = 32 * 1024 * 1024;
+    private const int MaxBytes = 32 * 1024 * 1024;
     private const int OverheadBytes = 256;
-    private const int ReadAgainMax = 1_000;
+    private const int MaxPrefetch = 1_000;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<long, (FeedRow Row, long ReadAt)> _rows = [];
     private long _bytes;
     private long _takenSinceRead;
 
-    /// <summary>Keeps rows that have just been read.</summary>
+    /// <summary>Caches rows that have just been read.</summary>
     public void Add(List<FeedRow> rows)
     {
         var now = Stopwatch.GetTimestamp();
@@ -28,7 +28,7 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
             foreach (var row in rows)
             {
                 Remove(row.Position);
-                if (row.Room is null || _bytes >= BytesMax)
+                if (row.Room is null || _bytes >= MaxBytes)
                     continue;
                 _rows[row.Position] = (row, now);
                 _bytes += row.Bytes + OverheadBytes;
@@ -41,17 +41,17 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
         var now = Stopwatch.GetTimestamp();
         lock (_gate)
         {
-            foreach (var (position, kept) in _rows)
+            foreach (var (position, cached) in _rows)
             {
-                if (Stopwatch.GetElapsedTime(kept.ReadAt, now) > FreshFor)
+                if (Stopwatch.GetElapsedTime(cached.ReadAt, now) > FreshFor)
                     Remove(position);
             }
         }
     }
 
-    /// <summary>The event as it reads now.</summary>
+    /// <summary>Returns the current content of an event, from the cache or else from the journal.</summary>
     /// <exception cref="System.Data.Common.DbException">The database is unavailable.</exception>
-    /// <exception cref="FeedOutdatedException">The database has lost it.</exception>
+    /// <exception cref="FeedOutdatedException">The database has lost the event.</exception>
     public async ValueTask<FeedRow> TakeAsync(FeedSlot slot)
     {
         Interlocked.Increment(ref _takenSinceRead);
@@ -62,17 +62,22 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
     private FeedRow? TakeFresh(long position)
     {
         lock (_gate)
-            return Remove(position) is { } kept && Stopwatch.GetElapsedTime(kept.ReadAt) <= FreshFor ? kept.Row : null;
+            return Remove(position) is { } cached && Stopwatch.GetElapsedTime(cached.ReadAt) <= FreshFor
+                ? cached.Row
+                : null;
     }
 
-    /// <summary>Reads the next events with it: many for a fast handler, and few for one that would find them stale.</summary>
+    /// <summary>
+    /// Reads an event again, and prefetches the next ones: many for a fast handler, and few for a slow one, which would
+    /// find them stale.
+    /// </summary>
     private async Task<FeedRow> ReadAgainAsync(long position)
     {
-        var count = (int)Math.Min(ReadAgainMax, 2 * Interlocked.Exchange(ref _takenSinceRead, 0));
+        var count = (int)Math.Min(MaxPrefetch, 2 * Interlocked.Exchange(ref _takenSinceRead, 0));
         var rows = await reader.AtAsync([position, .. backlog.Upcoming(count)]).ConfigureAwait(false);
         Add(rows.FindAll(row => row.Position != position));
 
-        // A read ends early if its rows are large.
+        // A read stops early if its rows are large, so the wanted row may be missing.
         if (!rows.Exists(row => row.Position == position))
             rows = await reader.AtAsync([position]).ConfigureAwait(false);
         return rows.Find(row => row.Position == position);
@@ -80,9 +85,9 @@ internal sealed class FreshRows(FeedReader reader, FeedBacklog backlog)
 
     private (FeedRow Row, long ReadAt)? Remove(long position)
     {
-        if (!_rows.Remove(position, out var kept))
+        if (!_rows.Remove(position, out var cached))
             return null;
-        _bytes -= kept.Row.Bytes + OverheadBytes;
-        return kept;
+        _bytes -= cached.Row.Bytes + OverheadBytes;
+        return cached;
     }
 }

@@ -4,10 +4,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
 
-/// <summary>What the database says of a feed handler that is in use.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="IncarnationId">The node incarnation that holds its controller; 0 for none.</param>
-/// <param name="Since">When the first row after its cursor was written; null if there is none.</param>
+/// <summary>The stored state of a feed handler that is in use.</summary>
+/// <param name="Name">The handler's name.</param>
+/// <param name="IncarnationId">The node incarnation that runs the handler's controller, or 0 for none.</param>
+/// <param name="Since">When the first row after the handler's cursor was written, or null if there is none.</param>
 internal sealed record HandlerState(string Name, long IncarnationId, DateTimeOffset? Since)
 {
     public static Task<List<HandlerState>> ReadAllAsync(StoreSession db, StoreAddress store) =>
@@ -19,9 +19,8 @@ internal sealed record HandlerState(string Name, long IncarnationId, DateTimeOff
             ),
             $"""
             SELECT f.name, coalesce(c.life, 0),
-                (SELECT created FROM {store.Table(
-                JournalSchema.Journal
-            )} WHERE ordering > f.position ORDER BY ordering LIMIT 1)
+                (SELECT created FROM {store.Table(JournalSchema.Journal)}
+                 WHERE ordering > f.position ORDER BY ordering LIMIT 1)
             FROM {store.Table(RoomSchema.FeedCursors)} f
             LEFT JOIN {store.Table("ac_controller")} c ON c.name = '{FeedFeature.ControllerPrefix}' || f.name
             WHERE {RoomSchema.IsFeedInUse(store)}

@@ -4,13 +4,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Feed;
 
-/// <summary>An event for which a handler has failed, and for which its room waits.</summary>
-/// <param name="Position">Its <c>ordering</c>.</param>
-/// <param name="Id">Its <see cref="FeedEvent.Id"/>.</param>
-/// <param name="Room">Its room, as operators see it.</param>
-/// <param name="Seq">Its sequence number.</param>
+/// <summary>
+/// An event that a feed handler has failed to handle, and that therefore blocks the later events of its room.
+/// </summary>
+/// <param name="Position">The event's journal position (<c>ordering</c>).</param>
+/// <param name="Id">The event's <see cref="FeedEvent.Id"/>.</param>
+/// <param name="Room">The event's room, as it is shown to operators.</param>
+/// <param name="Seq">The event's sequence number.</param>
 /// <param name="Since">When the first attempt failed.</param>
-/// <param name="Attempts">How many have failed.</param>
+/// <param name="Attempts">The number of failed attempts.</param>
 /// <param name="Cause">The last exception's type, a colon, and its message.</param>
 internal sealed record StuckEvent(
     long Position,
@@ -23,12 +25,14 @@ internal sealed record StuckEvent(
 )
 {
     private const int AttemptsBeforeWarning = 3;
-    private const int CauseCharactersMax = 300;
+    private const int MaxCauseLength = 300;
 
-    /// <summary>Whether it has failed too often to be passing trouble.</summary>
+    /// <summary>Whether the event has failed too often for the failure to be transient.</summary>
     public bool IsLasting => Attempts >= AttemptsBeforeWarning;
 
-    /// <summary>The state after one more failure.</summary>
+    /// <summary>
+    /// Returns the state after one more failure. <paramref name="before"/> is null for the first failure.
+    /// </summary>
     public static StuckEvent After(StuckEvent? before, FeedRow row, Exception cause, DateTimeOffset now) =>
         new(
             row.Position,
@@ -37,19 +41,21 @@ internal sealed record StuckEvent(
             row.Seq,
             before?.Since ?? now,
             (before?.Attempts ?? 0) + 1,
-            OneLine.Of($"{cause.GetType().Name}: {cause.Message}", CauseCharactersMax)
+            OneLine.Of($"{cause.GetType().Name}: {cause.Message}", MaxCauseLength)
         );
 
     /// <summary>
-    /// The node's finding. Findings are public, so it has neither the room nor the exception's message. Each new text
-    /// is logged, so it has no count of attempts.
+    /// Returns the node's warning about this event. Warnings are publicly visible, so it contains neither the room nor
+    /// the exception's message. Each new warning text is logged, so it does not contain the number of attempts.
     /// </summary>
     public string Warning(string handler) =>
-        $"Feed handler {handler} fails with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} at event {Id} (seq {Seq}), "
-        + "and later events of its room wait. 'actorcluster feed' shows all stuck events with room, attempts and cause, "
-        + "and can retry or skip them.";
+        $"Feed handler {handler} fails with {Cause.Split(':')[0]} since {Since.UtcDateTime:u} "
+        + $"at event {Id} (seq {Seq}), and later events of its room wait. "
+        + "'actorcluster feed' shows all stuck events with room, attempts and cause, and can retry or skip them.";
 
-    /// <summary>Operators are not told who talks to whom.</summary>
+    /// <summary>
+    /// Returns the room's name for operators, who must not see the participants of a direct conversation.
+    /// </summary>
     private static string ShownRoom(string room) =>
         RoomKey.KindOf(room) == RoomKind.Direct ? "direct" : RoomJournal.IdOf(room);
 }

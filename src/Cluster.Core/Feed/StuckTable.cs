@@ -4,21 +4,27 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Feed;
 
-/// <summary>The values of <c>ac_feed_stuck.request</c>. An operator's node sets one, and the handler's node answers.</summary>
+/// <summary>
+/// The values of <c>ac_feed_stuck.request</c>. The node that serves an operator sets a request, and the node that runs
+/// the handler replies by changing the value.
+/// </summary>
 internal static class StuckRequest
 {
     public const string None = "";
 
-    /// <summary>Answered by <see cref="None"/>.</summary>
+    /// <summary>Requests an immediate retry. The reply is <see cref="None"/>.</summary>
     public const string Retry = "retry";
 
-    /// <summary>Answered by <see cref="Skipped"/>.</summary>
+    /// <summary>Requests that the event be skipped. The reply is <see cref="Skipped"/>.</summary>
     public const string Skip = "skip";
 
     public const string Skipped = "skipped";
 }
 
-/// <summary>The oldest stuck events of each handler, so that operators can see, retry and skip them through any node.</summary>
+/// <summary>
+/// Stores the oldest stuck events of each feed handler, so that operators can see, retry and skip them through any
+/// node.
+/// </summary>
 internal sealed class StuckTable(StoreAddress store)
 {
     public const int RowsPerHandler = 100;
@@ -36,17 +42,25 @@ internal sealed class StuckTable(StoreAddress store)
                 PRIMARY KEY(name, id))
             """;
 
-    /// <summary>For an erasure: a cause may quote an event. A handler that runs writes it again at its next failure.</summary>
+    /// <summary>
+    /// The statement that clears all causes. An erasure runs it, because a cause may quote an event. A running handler
+    /// writes the cause again at its next failure.
+    /// </summary>
     public StoreStatement ForgetCauses => new($"UPDATE {_table} SET cause = ''");
 
-    /// <summary>Leaves out what a cursor has passed, since 0.2.1 deletes no rows here, and handlers that are gone.</summary>
+    /// <summary>
+    /// The SQL condition that a row is still stuck. It excludes handlers that are no longer in use, and events that the
+    /// cursor has passed, because 0.2.1 deletes no rows here.
+    /// </summary>
     private string IsStuck =>
         $"""
             request <> '{StuckRequest.Skipped}' AND {_table}.position > (
                 SELECT c.position FROM {_cursors} c WHERE c.name = {_table}.name AND {RoomSchema.IsFeedInUse(store)})
             """;
 
-    /// <summary>Deletes the rows that no longer count, and returns the handler's others.</summary>
+    /// <summary>
+    /// Deletes the handler's skipped rows and the rows of unused handlers, and returns the handler's remaining rows.
+    /// </summary>
     public async Task<List<StuckEvent>> LoadAsync(StoreSession db, string name)
     {
         await db.RunAsync(
@@ -66,15 +80,18 @@ internal sealed class StuckTable(StoreAddress store)
             .ConfigureAwait(false);
     }
 
-    /// <summary>Writes the difference. The row of a skipped event stays for the operator's node to see.</summary>
+    /// <summary>
+    /// Writes the difference between two lists. The row of a skipped event is kept, so that the operator's node sees
+    /// the reply.
+    /// </summary>
     public Task SaveAsync(StoreSession db, string name, List<StuckEvent> before, List<StuckEvent> now) =>
         db.RunAllAsync([
             .. before
                 .ExceptBy(now.Select(stuck => stuck.Id), stuck => stuck.Id)
-                .Select(gone => new StoreStatement(
+                .Select(resolved => new StoreStatement(
                     $"DELETE FROM {_table} WHERE name = @name AND id = @id AND request <> '{StuckRequest.Skipped}'",
                     ("name", name),
-                    ("id", $"{gone.Id}")
+                    ("id", $"{resolved.Id}")
                 )),
             .. now.Except(before)
                 .Select(stuck => new StoreStatement(
@@ -94,7 +111,9 @@ internal sealed class StuckTable(StoreAddress store)
                 )),
         ]);
 
-    /// <summary>The open requests. They are locked, so that none is withdrawn while it is carried out.</summary>
+    /// <summary>
+    /// Reads the open requests and locks them, so that none is withdrawn while it is being carried out.
+    /// </summary>
     public Task<List<(Guid Id, string Request)>> RequestsAsync(StoreSession db, string name) =>
         db.ReadAsync(
             row => (Guid.Parse(row.GetString(0)), row.GetString(1)),
@@ -116,7 +135,7 @@ internal sealed class StuckTable(StoreAddress store)
             )
             .ConfigureAwait(false) == 1;
 
-    /// <summary>Null if the event has no row.</summary>
+    /// <summary>Returns an event's <see cref="StuckRequest"/> value, or null if the event has no row.</summary>
     public async Task<string?> RequestOfAsync(StoreSession db, string name, Guid id) =>
         (string?)
             await db.AskAsync(
@@ -133,7 +152,7 @@ internal sealed class StuckTable(StoreAddress store)
             ("id", $"{id}")
         );
 
-    /// <summary>Null if the event is not stuck.</summary>
+    /// <summary>Returns an event, or null if it is not stuck.</summary>
     public async Task<StuckEvent?> FindAsync(StoreSession db, string name, Guid id) =>
         (
             await db.ReadAsync(
@@ -145,7 +164,7 @@ internal sealed class StuckTable(StoreAddress store)
                 .ConfigureAwait(false)
         ).FirstOrDefault();
 
-    /// <summary>Of all handlers, oldest first.</summary>
+    /// <summary>Returns the oldest stuck events of all handlers, the oldest first.</summary>
     public Task<List<(string Handler, StuckEvent Event)>> OldestAsync(StoreSession db, int most) =>
         db.ReadAsync(
             row => (row.GetString(7), Read(row)),

@@ -10,7 +10,7 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Feed;
 
-/// <summary>The JSON of a webhook request (docs/feed.md).</summary>
+/// <summary>Builds the JSON body of a webhook request, as described in docs/feed.md.</summary>
 internal static partial class WebhookBody
 {
     public const string Missed = "message.missed";
@@ -32,8 +32,8 @@ internal static partial class WebhookBody
 
     private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static string TypeOf(FeedEvent happened) =>
-        happened.Entry.Kind switch
+    public static string TypeOf(FeedEvent feedEvent) =>
+        feedEvent.Entry.Kind switch
         {
             RoomEntryKind.Said => "message.sent",
             RoomEntryKind.Edited => "message.edited",
@@ -43,21 +43,21 @@ internal static partial class WebhookBody
             RoomEntryKind.Joined => "member.joined",
             RoomEntryKind.Left => "member.left",
             RoomEntryKind.Created => "room.created",
-            _ => happened.Conference is null ? "room.changed" : "conference.changed",
+            _ => feedEvent.Conference is null ? "room.changed" : "conference.changed",
         };
 
-    /// <param name="happened">An event that the feed has read.</param>
-    /// <param name="recipient">The user who has missed it; null to report the event itself.</param>
-    public static string Of(FeedEvent happened, string? recipient = null)
+    /// <param name="feedEvent">An event that the feed has read.</param>
+    /// <param name="recipient">The user who missed the message, or null to report the event itself.</param>
+    public static string Of(FeedEvent feedEvent, string? recipient = null)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(buffer, s_json))
         {
             json.WriteStartObject();
-            json.WriteString("type", recipient is null ? TypeOf(happened) : Missed);
-            json.WriteString("timestamp", happened.Entry.At.UtcDateTime);
+            json.WriteString("type", recipient is null ? TypeOf(feedEvent) : Missed);
+            json.WriteString("timestamp", feedEvent.Entry.At.UtcDateTime);
             json.WriteStartObject("data");
-            WriteData(json, happened);
+            WriteData(json, feedEvent);
             if (recipient is not null)
                 json.WriteString("recipient", recipient);
             json.WriteEndObject();
@@ -66,15 +66,15 @@ internal static partial class WebhookBody
         return Escapes().Replace(Encoding.UTF8.GetString(buffer.WrittenSpan), Unescaped);
     }
 
-    private static void WriteData(Utf8JsonWriter json, FeedEvent happened)
+    private static void WriteData(Utf8JsonWriter json, FeedEvent feedEvent)
     {
-        var source = happened.Source!;
+        var source = feedEvent.Source!;
         var facts = source.Describe();
-        WriteRoom(json, happened.Room);
-        json.WriteNumber("seq", happened.Entry.Seq);
+        WriteRoom(json, feedEvent.Room);
+        json.WriteNumber("seq", feedEvent.Entry.Seq);
         json.WriteString("user", source.User);
-        // Several kinds of event share these types, and the act tells them apart.
-        if (facts.Act is null && TypeOf(happened) is "room.changed" or "conference.changed")
+        // Several kinds of event share these two types, and the field "act" tells them apart.
+        if (facts.Act is null && TypeOf(feedEvent) is "room.changed" or "conference.changed")
             json.WriteString("act", source is DataSetEvent ? "setData" : source.Kind);
         facts.Write(json);
     }
@@ -99,19 +99,21 @@ internal static partial class WebhookBody
     }
 
     /// <summary>
-    /// Even the relaxed encoder escapes emojis and some spaces, which would triple their size. Control characters and line separators
-    /// stay escaped.
+    /// Undoes an unnecessary <c>\u</c> escape. Even the relaxed encoder escapes emojis and some spaces, which would
+    /// triple their size. Control characters and line separators stay escaped.
     /// </summary>
-    private static string Unescaped(Match escape) =>
-        escape.Groups[1] is { Success: true } hex
-        && int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
-            is >= 0xA0
-                and not (0x2028 or 0x2029)
-                and var code
-            ? ((char)code).ToString()
-            : escape.Value;
+    private static string Unescaped(Match escape)
+    {
+        if (escape.Groups[1] is not { Success: true } hex)
+            return escape.Value;
+        var code = int.Parse(hex.ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+        var mustStayEscaped = code is < 0xA0 or 0x2028 or 0x2029;
+        return mustStayEscaped ? escape.Value : ((char)code).ToString();
+    }
 
-    /// <summary>An escaped backslash matches too, so that a "u" behind it begins no escape.</summary>
+    /// <summary>
+    /// Also matches an escaped backslash, so that a "u" after it is not taken for the start of an escape.
+    /// </summary>
     [GeneratedRegex(@"\\\\|\\u([0-9A-Fa-f]{4})")]
     private static partial Regex Escapes();
 }

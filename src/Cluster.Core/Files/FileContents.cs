@@ -5,17 +5,22 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 
-/// <summary>Writes and reads a file's content, in whichever store it is. Thread-safe.</summary>
+/// <summary>
+/// Writes and reads the content of a file in whichever file store has it, and gives access to the other file services.
+/// Thread-safe.
+/// </summary>
 /// <remarks>
-/// An object gets its row before it is written, and loses it after it is deleted, so a crash leaves nothing that
-/// <see cref="FileSweeper"/> cannot find. Calls throw <see cref="HostException"/> if the database or a store fails.
+/// A file's content is either a series of <i>pieces</i> in the database, or an <i>object</i> in another file store. An
+/// object's row is inserted before the object is written, and is deleted after the object is deleted, so a crash leaves
+/// nothing that <see cref="FileSweeper"/> cannot find. Calls throw <see cref="HostException"/> if the database or a
+/// file store fails.
 /// </remarks>
 internal sealed class FileContents : IDisposable
 {
-    /// <summary>No write takes longer, so an older pending object is abandoned.</summary>
+    /// <summary>The longest time that a write may take. A pending object that is older counts as abandoned.</summary>
     public static readonly TimeSpan WriteMax = TimeSpan.FromHours(20);
 
-    public const string GivenUp = "The file was given up while it was being stored. Send it again.";
+    public const string GivenUp = "The upload was abandoned while the file was being stored. Send the file again.";
 
     public FileContents(StoreAddress store)
     {
@@ -41,23 +46,36 @@ internal sealed class FileContents : IDisposable
 
     public LostFiles Lost { get; } = new();
 
-    /// <summary>Whether all nodes read files outside the database. Until then new files go there.</summary>
+    /// <summary>
+    /// Returns whether all nodes can read files that are outside the database. While they cannot, new files are stored
+    /// in the database.
+    /// </summary>
     public Func<bool> MayLeaveDatabase { get; set; } = static () => true;
 
-    /// <summary>Stores the content of a new file. Returns the statement that records its hash, for the commit that completes it.</summary>
+    /// <summary>
+    /// Stores the content of a new file. Returns the statement that records its hash, which the caller includes in the
+    /// commit that completes the file.
+    /// </summary>
     public async Task<StoreStatement> AddAsync(string file, Stream content, long length, CancellationToken cancel)
     {
         var checksums = new PieceChecksums();
         await using var hashed = new HashingStream(content, checksums);
 
-        // A store that never worked throws here, and so gets no row, which erasures would wait for.
-        await (
-            Stores.Preferred is GuardedFileStore other
+        // A store that has never worked throws in this check, before it gets an object row that erasures would wait
+        // for.
+        if (
+            Stores.Preferred is GuardedFileStore external
             && MayLeaveDatabase()
-            && await other.WhyNoChangeAsync().ConfigureAwait(false) is null
-                ? WriteObjectAsync(file, hashed, length, other, cancel)
-                : Stores.Database.WriteAsync(file, hashed, length, cancel)
-        ).ConfigureAwait(false);
+            && await external.WhyNoChangeAsync().ConfigureAwait(false) is null
+        )
+        {
+            await WriteObjectAsync(file, hashed, length, external, cancel).ConfigureAwait(false);
+        }
+        else
+        {
+            await Stores.Database.WriteAsync(file, hashed, length, cancel).ConfigureAwait(false);
+        }
+
         return new(
             $"""
             INSERT INTO {Tables.Hashes}(file, sha256, checksums)
@@ -70,7 +88,8 @@ internal sealed class FileContents : IDisposable
     }
 
     /// <summary>
-    /// Stores a file's content once more. Readers change to that copy when it is whole. One process at a time may call it.
+    /// Stores a new copy of a file's content in the target store. Readers switch to that copy when it is complete. Only
+    /// one process at a time may call this method; see <see cref="FileToolLock"/>.
     /// </summary>
     public async Task ReplaceAsync(
         string file,
@@ -80,23 +99,23 @@ internal sealed class FileContents : IDisposable
         CancellationToken cancel
     )
     {
-        if (target is GuardedFileStore other)
+        if (target is GuardedFileStore external)
         {
-            await other.ExpectChangeableAsync().ConfigureAwait(false);
+            await external.ExpectChangeableAsync().ConfigureAwait(false);
             try
             {
-                await WriteObjectAsync(file, content, length, other, cancel).ConfigureAwait(false);
+                await WriteObjectAsync(file, content, length, external, cancel).ConfigureAwait(false);
             }
             catch (HostException cause)
             {
-                // A deletion aborts the write of its file, which is no failure of the store.
+                // Deleting a file aborts its write. That is not a failure of the store.
                 if (!await IsWantedAsync(file).ConfigureAwait(false))
                     return;
-                if (cause.FileStore != other.Name)
+                if (cause.FileStore != external.Name)
                     throw;
                 throw HostException.OfFileStore(
-                    other.Name,
-                    $"{cause.Message} It was given the file {file} of {ByteSize.Describe(length)}.",
+                    external.Name,
+                    $"{cause.Message} It was writing the file {file} of {ByteSize.Describe(length)}.",
                     cause.IsOfOneObject
                 );
             }
@@ -104,22 +123,25 @@ internal sealed class FileContents : IDisposable
             return;
         }
 
-        // The pending row keeps the sweeper from the new pieces. Those of a former stay or attempt go first.
-        var unpend = new StoreStatement(
+        // The target is the database. Pieces left by an earlier copy or attempt are deleted first. Then a pending row
+        // keeps the sweeper from deleting the new pieces.
+        var deletePendingRow = new StoreStatement(
             $"DELETE FROM {Tables.Objects} WHERE file = @file AND store = @store",
             ("file", file),
             ("store", target.Name)
         );
-        await Tables.WriteAsync([unpend]).ConfigureAwait(false);
+        await Tables.WriteAsync([deletePendingRow]).ConfigureAwait(false);
         await target.DeleteAsync(file, cancel).ConfigureAwait(false);
-        var id = await BeginAsync(file, target).ConfigureAwait(false);
+        var id = await InsertPendingAsync(file, target).ConfigureAwait(false);
         await target.WriteAsync(file, content, length, cancel).ConfigureAwait(false);
-        await Tables.WriteAsync([Retire(file, id), unpend]).ConfigureAwait(false);
+        await Tables.WriteAsync([MarkReplaced(file, id), deletePendingRow]).ConfigureAwait(false);
         if (!await ExistsAsync(file).ConfigureAwait(false))
             await target.DeleteAsync(file, cancel).ConfigureAwait(false);
     }
 
-    /// <summary>Makes what the database has of a file its content again, and its object a former copy.</summary>
+    /// <summary>
+    /// Makes the file's pieces in the database its current content again, and marks its current object as replaced.
+    /// </summary>
     public Task ReturnToPiecesAsync(string file) =>
         Tables.WriteAsync(
             $"""
@@ -129,7 +151,9 @@ internal sealed class FileContents : IDisposable
             ("file", file)
         );
 
-    /// <summary>Where a file's content is now; empty if the file is gone.</summary>
+    /// <summary>
+    /// Returns the key and store of a file's current content, or an empty list if the file is deleted.
+    /// </summary>
     public async Task<List<(string Key, StoredFile File)>> LocateAsync(string file) =>
         await Tables
             .ReadAsync(
@@ -142,9 +166,12 @@ internal sealed class FileContents : IDisposable
             )
             .ConfigureAwait(false);
 
+    /// <summary>
+    /// Opens a byte range of a file's content, and records the file in <see cref="Lost"/> if that is missing.
+    /// </summary>
     /// <returns>
-    /// A part of a file's content; null if it is gone. The stream throws <see cref="DownloadException"/> if it is cut short, or if
-    /// it is the whole file and that is damaged.
+    /// Null if the content is missing. The stream throws <see cref="DownloadException"/> if the content is truncated,
+    /// or if the range is the whole file and its hash does not match.
     /// </returns>
     public async Task<DownloadStream?> OpenAsync(
         string key,
@@ -169,9 +196,9 @@ internal sealed class FileContents : IDisposable
         return null;
     }
 
-    /// <summary>Passes a file's content to a reader, for work that must go on after one bad file.</summary>
-    /// <returns>Why the content cannot be read; null if it was, or if the file has been deleted.</returns>
-    /// <exception cref="HostException">The database or the whole store has failed.</exception>
+    /// <summary>Passes a file's content to a reader, for bulk work that must continue after a bad file.</summary>
+    /// <returns>The reason why the content cannot be read, or null if it was read or the file is deleted.</returns>
+    /// <exception cref="HostException">The database or the whole file store failed.</exception>
     public async Task<string?> TryReadAsync(
         StoredFile file,
         long offset,
@@ -198,10 +225,10 @@ internal sealed class FileContents : IDisposable
         }
         catch (DownloadException cause)
         {
-            if (cause.InnerException is HostException ofDatabase)
-                throw ofDatabase;
-            if (Stores.Named(file.Store) is GuardedFileStore other)
-                await other.ProbeAsync().ConfigureAwait(false);
+            if (cause.InnerException is HostException databaseError)
+                throw databaseError;
+            if (Stores.Named(file.Store) is GuardedFileStore external)
+                await external.ProbeAsync().ConfigureAwait(false);
             if (cause.InnerException is not null)
                 problem = $"The file {file.Id} cannot be read. {cause.Message}";
             if (cause.IsDamage)
@@ -211,7 +238,10 @@ internal sealed class FileContents : IDisposable
         return await IsWantedAsync(file.Id).ConfigureAwait(false) ? problem : null;
     }
 
-    /// <summary>Reads a file's last byte. In the database, it also adds up its pieces.</summary>
+    /// <summary>
+    /// Checks that a file's content exists by reading its last byte. For a file in the database, it also checks that no
+    /// piece is missing.
+    /// </summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
     public Task<string?> CheckAsync(StoredFile file, CancellationToken cancel) =>
         TryReadAsync(
@@ -229,23 +259,27 @@ internal sealed class FileContents : IDisposable
             cancel
         );
 
-    /// <summary>Reads a whole file, and so compares it with its hash. Of a file without one, it reads the last byte.</summary>
+    /// <summary>
+    /// Reads a whole file and compares it with its hash. For a file without a hash, it only calls
+    /// <see cref="CheckAsync"/>.
+    /// </summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
     public Task<string?> CompareAsync(StoredFile file, CancellationToken cancel) =>
         file.HasHash ? ReadWholeAsync(file, cancel) : CheckAsync(file, cancel);
 
+    /// <summary>Reads a whole file, and compares it with its hash if it has one.</summary>
     /// <inheritdoc cref="TryReadAsync" path="/returns|/exception" />
     public Task<string?> ReadWholeAsync(StoredFile file, CancellationToken cancel) =>
         TryReadAsync(file, 0, content => content.CopyToAsync(Stream.Null, ForwardStream.PieceBytes, cancel), cancel);
 
-    /// <summary>Whether the file has not been deleted.</summary>
+    /// <summary>Returns whether the file has a row that meets the SQL condition.</summary>
     public async Task<bool> ExistsAsync(string file, string condition = "TRUE") =>
         await Tables
             .ReadAsync($"SELECT 1 FROM {Tables.Files} WHERE id = @file AND {condition}", _ => true, ("file", file))
             .ConfigureAwait(false)
             is [_];
 
-    /// <summary>Whether it is whole, and no erasure has begun to take it.</summary>
+    /// <summary>Returns whether the file is completely uploaded, and no erasure has begun to remove it.</summary>
     public Task<bool> IsWantedAsync(string file) => ExistsAsync(file, "message >= 0");
 
     public void Dispose()
@@ -262,21 +296,24 @@ internal sealed class FileContents : IDisposable
         CancellationToken cancel
     )
     {
-        var id = await BeginAsync(file, target).ConfigureAwait(false);
+        var id = await InsertPendingAsync(file, target).ConfigureAwait(false);
         try
         {
             await target.WriteAsync(id, content, length, cancel).ConfigureAwait(false);
         }
         catch (Exception cause) when (cause is not UploadException)
         {
-            // Half a file must not keep a full share full. If this fails too, the pending row leads the sweeper to it.
+            // A partial object must not keep a full share full. If this deletion fails too, the sweeper finds the
+            // object by its pending row.
             await target.DeleteAsync(id, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
         }
 
-        var complete =
-            $"UPDATE {Tables.Objects} SET state = {ObjectState.Current}, at = {Tables.Store.Sql.NowMs} WHERE {IsAwaited}";
-        await Tables.WriteAsync([Retire(file, id), new(complete, ("id", id))]).ConfigureAwait(false);
+        var complete = $"""
+            UPDATE {Tables.Objects} SET state = {ObjectState.Current}, at = {Tables.Store.Sql.NowMs}
+            WHERE {IsPendingCondition}
+            """;
+        await Tables.WriteAsync([MarkReplaced(file, id), new(complete, ("id", id))]).ConfigureAwait(false);
         var stored = await Tables
             .ReadAsync(
                 $"SELECT 1 FROM {Tables.Objects} WHERE id = @id AND state = {ObjectState.Current}",
@@ -290,20 +327,29 @@ internal sealed class FileContents : IDisposable
             throw new HostException(HostFailure.StoreUnavailable, GivenUp);
     }
 
-    /// <summary>The condition for the pending object <c>@id</c>, while the sweeper leaves it alone.</summary>
-    private string IsAwaited => $"id = @id AND state = {ObjectState.Pending} AND NOT {Tables.IsOlder("at", WriteMax)}";
+    /// <summary>
+    /// The SQL condition that the object <c>@id</c> is pending, and too recent for the sweeper to delete it.
+    /// </summary>
+    private string IsPendingCondition =>
+        $"id = @id AND state = {ObjectState.Pending} AND NOT {Tables.IsOlder("at", WriteMax)}";
 
-    private StoreStatement Retire(string file, string successor) =>
+    /// <summary>
+    /// Returns the statement that marks a file's current object as replaced, provided that the successor is still
+    /// pending.
+    /// </summary>
+    private StoreStatement MarkReplaced(string file, string successor) =>
         new(
             $"""
             UPDATE {Tables.Objects} SET state = {ObjectState.Replaced}, at = {Tables.Store.Sql.NowMs}
-            WHERE file = @file AND state = {ObjectState.Current} AND EXISTS (SELECT 1 FROM {Tables.Objects} WHERE {IsAwaited})
+            WHERE file = @file AND state = {ObjectState.Current}
+                AND EXISTS (SELECT 1 FROM {Tables.Objects} WHERE {IsPendingCondition})
             """,
             ("file", file),
             ("id", successor)
         );
 
-    private async Task<string> BeginAsync(string file, IFileStore target)
+    /// <summary>Inserts the row of a new pending object, and returns the object's id.</summary>
+    private async Task<string> InsertPendingAsync(string file, IFileStore target)
     {
         var id = RandomNumberGenerator.GetHexString(32, lowercase: true);
         await Tables

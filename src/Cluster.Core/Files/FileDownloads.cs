@@ -1,9 +1,15 @@
 namespace ActorCluster.Files;
 
-/// <summary>Opens files for users, who may ask for any part. Thread-safe.</summary>
+/// <summary>Opens files for download by users, who may request any byte range. Thread-safe.</summary>
 internal sealed class FileDownloads(FileContents contents)
 {
-    /// <returns>Null if the file is gone. The stream throws <see cref="DownloadException"/> at a missing or damaged piece.</returns>
+    /// <summary>
+    /// Opens a byte range of a file. If the file has checksums, each piece is verified as it is read.
+    /// </summary>
+    /// <returns>
+    /// Null if the file or its content is gone. The stream throws <see cref="DownloadException"/> at a missing or
+    /// damaged piece.
+    /// </returns>
     public async Task<Stream?> OpenAsync(string id, long offset, long length, CancellationToken cancel)
     {
         if (await contents.LocateAsync(id).ConfigureAwait(false) is not [var (key, file), ..])
@@ -12,15 +18,19 @@ internal sealed class FileDownloads(FileContents contents)
             return await OpenAsync(key, file, offset, length, cancel).ConfigureAwait(false);
 
         var range = new PieceRange(offset, length, file.Bytes);
-        return
-            await ChecksumsAsync(id, range).ConfigureAwait(false) is [var checksums]
-            && await OpenAsync(key, file with { Sha256 = "" }, range.Start, range.Bytes, cancel).ConfigureAwait(false)
-                is { } pieces
-            ? new CheckedStream(pieces, range, checksums, damaged: () => contents.Lost.Add(file, key))
-            : null;
+        if (await ReadChecksumsAsync(id, range).ConfigureAwait(false) is not [var checksums])
+            return null;
+
+        // The checksums of the pieces replace the comparison with the whole file's hash.
+        var withoutHash = file with { Sha256 = "" };
+        var pieces = await OpenAsync(key, withoutHash, range.Start, range.Bytes, cancel).ConfigureAwait(false);
+        return pieces is null ? null : new CheckedStream(pieces, range, checksums, () => contents.Lost.Add(file, key));
     }
 
-    /// <summary>Takes a former copy of a lost file: the tool may have written the new one where nodes do not look.</summary>
+    /// <summary>
+    /// Opens the current content, or a previous copy if that is missing. The CLI may have written the current copy to a
+    /// location that the nodes do not use.
+    /// </summary>
     private async Task<DownloadStream?> OpenAsync(
         string key,
         StoredFile file,
@@ -35,7 +45,7 @@ internal sealed class FileDownloads(FileContents contents)
                 : null
         );
 
-    private Task<List<byte[]>> ChecksumsAsync(string id, PieceRange range) =>
+    private Task<List<byte[]>> ReadChecksumsAsync(string id, PieceRange range) =>
         contents.Tables.ReadAsync(
             $"SELECT substr(checksums, @from, @count) FROM {contents.Tables.Hashes} WHERE file = @file",
             row => row.GetFieldValue<byte[]>(0),

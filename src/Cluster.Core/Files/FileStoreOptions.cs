@@ -2,36 +2,41 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Files;
 
-/// <summary>Where uploaded files are kept. Give all nodes the same stores.</summary>
+/// <summary>Configures where uploaded files are stored. All nodes must have the same file stores.</summary>
 public sealed class FileStoreOptions
 {
-    /// <summary>S3 has at most 10,000 parts, and ours have 8 MB.</summary>
-    private const long Largest = 64L << 30;
+    /// <summary>An S3 upload has at most 10,000 parts, and the S3 store uploads parts of 8 MB.</summary>
+    private const long MaxSizeLimit = 64L << 30;
 
     /// <summary>
-    /// Where new files go: <c>database</c>, <c>folder</c>, <c>s3</c>, or the name of your own <see cref="IFileStore"/>.
-    /// Existing files stay where they are.
+    /// The store for new files: <c>database</c>, <c>folder</c>, <c>s3</c>, or the name of your own
+    /// <see cref="IFileStore"/>. Existing files stay where they are.
     /// </summary>
     public string Store { get; set; } = DatabaseFileStore.Called;
 
-    /// <summary>The largest file, up to 64 GB, such as <c>500 MB</c> or <c>2 GB</c>. A megabyte has 1,048,576 bytes.</summary>
+    /// <summary>
+    /// The maximum size of a file, from 1 KB to 64 GB, such as <c>500 MB</c> or <c>2 GB</c>. A megabyte is 1,048,576
+    /// bytes.
+    /// </summary>
     public string MaxSize { get; set; } = "25 MB";
 
-    /// <summary>The store <c>folder</c>: the full path of an existing folder that all nodes share.</summary>
+    /// <summary>
+    /// The full path of an existing folder that all nodes share. Setting it adds the store <c>folder</c>.
+    /// </summary>
     public string Folder { get; set; } = "";
 
-    /// <summary>The store <c>s3</c>, which needs the package ActorCluster.Files.S3.</summary>
+    /// <summary>The settings of the store <c>s3</c>, which needs the package ActorCluster.Files.S3.</summary>
     public S3Options S3 { get; set; } = new();
 
     internal long BytesMax => ByteSize.Parse(MaxSize) ?? 0;
 
     internal IEnumerable<string> Faults()
     {
-        if (BytesMax is < 1_024 or > Largest)
+        if (BytesMax is < 1_024 or > MaxSizeLimit)
             yield return $"Cluster:Files:MaxSize is '{MaxSize}'; give 1 KB to 64 GB, such as 500 MB.";
         if (Folder.Length > 0 && !Path.IsPathFullyQualified(Folder))
             yield return $"Cluster:Files:Folder is '{Folder}'; give a full path, such as /mnt/chat.";
-        foreach (var fault in S3.Faults())
-            yield return fault;
+        foreach (var error in S3.Faults())
+            yield return error;
     }
 }

@@ -7,7 +7,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Files;
 
-/// <summary>The tables of files, and their own connections, so that messages do not wait for a file's pieces. Thread-safe.</summary>
+/// <summary>
+/// Names, creates and accesses the database tables for files. It has its own connections, so that chat messages do not
+/// wait while a file's pieces are transferred. Thread-safe.
+/// </summary>
 /// <remarks>Calls throw <see cref="HostException"/> if the database fails.</remarks>
 internal sealed class FileTables(StoreAddress store) : IDisposable
 {
@@ -19,61 +22,73 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public const string HashesName = "ac_file_hash";
     public const string GivenUpName = "ac_file_given_up";
 
-    /// <summary>How many rows a list has at most.</summary>
+    /// <summary>The number of rows that <see cref="EachAsync"/> reads with one query.</summary>
     public const int PageSize = 1_000;
 
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_writeTimeout = TimeSpan.FromSeconds(10);
 
     private readonly StoreReader _reader = new(store, PostgresSources.PoolSize / 2);
     private readonly Lazy<IStoreWriter> _writer = new(() => IStoreWriter.For(store, lanes: 1));
-    private readonly ConcurrentDictionary<string, bool> _found = new();
+    private readonly ConcurrentDictionary<string, bool> _tableExists = new();
 
     public StoreAddress Store => store;
 
-    /// <summary>A row for each upload.</summary>
+    /// <summary>The table with a row for each upload.</summary>
     public string Files { get; } = store.Table(FilesName);
 
-    /// <summary>The content of each file that has no current object.</summary>
+    /// <summary>The table with the content, in pieces, of each file that has no current object.</summary>
     public string Pieces { get; } = store.Table(PiecesName);
 
-    /// <summary>A row for each object in another store, from before it is written until it is deleted.</summary>
+    /// <summary>
+    /// The table with a row for each object in an external store. The row exists from before the object is written
+    /// until after it is deleted.
+    /// </summary>
     public string Objects { get; } = store.Table(ObjectsName);
 
-    /// <inheritdoc cref="FileOwners" />
+    /// <summary>The table of <see cref="FileOwners"/>.</summary>
     public string Owners { get; } = store.Table(OwnersName);
 
-    /// <summary>The <see cref="StoreMarker"/> of each store.</summary>
+    /// <summary>
+    /// The table with the <see cref="StoreMarker"/> of each store. It also holds the rows of <see cref="StoreHeir"/>
+    /// and <see cref="StorePlaces"/>.
+    /// </summary>
     public string Markers { get; } = store.Table(MarkersName);
 
-    /// <summary>The SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Nodes before 0.4.0 store none.</summary>
+    /// <summary>
+    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Nodes before 0.4.0
+    /// store no hashes.
+    /// </summary>
     public string Hashes { get; } = store.Table(HashesName);
 
-    /// <summary>The files whose loss the operator has accepted.</summary>
+    /// <summary>The table of the files whose loss the operator has accepted.</summary>
     public string GivenUp { get; } = store.Table(GivenUpName);
 
-    /// <summary>The first migration.</summary>
+    /// <summary>Returns the first migration, which creates the tables of files and pieces.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
-                // message: the sequence number of the message that has it; 0 for none, -1 while it is not whole.
+                // The column "message" is the sequence number of the message that the file is attached to. It is 0 if
+                // there is none, and -1 while the file is incomplete.
                 $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(FilesName)}(
-                    id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL, type TEXT NOT NULL,
-                    bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
+                    id TEXT PRIMARY KEY, room TEXT NOT NULL, user_name TEXT NOT NULL, name TEXT NOT NULL,
+                    type TEXT NOT NULL, bytes BIGINT NOT NULL, at BIGINT NOT NULL, message BIGINT NOT NULL)
                 """,
             $"CREATE INDEX IF NOT EXISTS {FilesName}_message ON {store.Table(FilesName)}(room, message)",
             $"CREATE INDEX IF NOT EXISTS {FilesName}_waiting ON {store.Table(FilesName)}(user_name) WHERE message <= 0",
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(PiecesName)}(
-                    file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL, PRIMARY KEY(file, part))
+                    file TEXT NOT NULL, part INTEGER NOT NULL, data {store.Sql.BlobType} NOT NULL,
+                    PRIMARY KEY(file, part))
                 """,
         ];
 
-    /// <summary>The second migration.</summary>
+    /// <summary>Returns the second migration, which creates the tables for external stores.</summary>
     public static IReadOnlyList<string> ForStores(StoreAddress store) =>
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {store.Table(ObjectsName)}(
-                    id TEXT PRIMARY KEY, file TEXT NOT NULL, store TEXT NOT NULL, state TEXT NOT NULL, owner TEXT NOT NULL, at BIGINT NOT NULL)
+                    id TEXT PRIMARY KEY, file TEXT NOT NULL, store TEXT NOT NULL, state TEXT NOT NULL,
+                    owner TEXT NOT NULL, at BIGINT NOT NULL)
                 """,
             $"CREATE INDEX IF NOT EXISTS {ObjectsName}_file ON {store.Table(ObjectsName)}(file)",
             $"CREATE TABLE IF NOT EXISTS {store.Table(MarkersName)}(store TEXT PRIMARY KEY, marker TEXT NOT NULL)",
@@ -83,7 +98,7 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
                 """,
         ];
 
-    /// <summary>The third migration.</summary>
+    /// <summary>Returns the third migration, which creates the table of hashes.</summary>
     public static IReadOnlyList<string> ForHashes(StoreAddress store) =>
         [
             $"""
@@ -92,37 +107,49 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
                 """,
         ];
 
-    /// <summary>The fourth migration.</summary>
+    /// <summary>Returns the fourth migration, which creates the table of given-up files.</summary>
     public static IReadOnlyList<string> ForGivenUp(StoreAddress store) =>
         [$"CREATE TABLE IF NOT EXISTS {store.Table(GivenUpName)}(file TEXT PRIMARY KEY)"];
 
-    /// <summary>The tool also works on a database that no node of this release has migrated.</summary>
-    public async Task<bool> HasAsync(string table) =>
-        _found.GetValueOrDefault(table)
-        || (
-            _found[table] =
-                await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", table)).ConfigureAwait(false)
-                    is [> 0]
-        );
+    /// <summary>
+    /// Returns whether a table exists. The CLI also works on databases that no node of this release has migrated.
+    /// </summary>
+    public async Task<bool> HasAsync(string table)
+    {
+        if (_tableExists.GetValueOrDefault(table))
+            return true;
+        var counts = await ReadAsync(store.Sql.CountNamed, row => row.GetInt64(0), ("name", table))
+            .ConfigureAwait(false);
+        return _tableExists[table] = counts is [> 0];
+    }
 
-    /// <summary>The condition that the row <c>f</c> of <see cref="Files"/> is among <see cref="GivenUp"/>.</summary>
+    /// <summary>
+    /// Returns the SQL condition that the row <c>f</c> of <see cref="Files"/> is in <see cref="GivenUp"/>.
+    /// </summary>
     public async Task<string> IsGivenUpAsync() =>
         await HasAsync(GivenUp).ConfigureAwait(false)
             ? $"EXISTS (SELECT 1 FROM {GivenUp} g WHERE g.file = f.id)"
             : "FALSE";
 
-    /// <summary>The condition that the row <c>o</c> of <see cref="Objects"/> is the content of a whole file.</summary>
+    /// <summary>
+    /// The SQL condition that the row <c>o</c> of <see cref="Objects"/> is the current content of a complete file.
+    /// </summary>
     public string IsNeeded =>
-        $"(o.state = {ObjectState.Current} AND EXISTS (SELECT 1 FROM {Files} f WHERE f.id = o.file AND f.message >= 0))";
+        $"(o.state = {ObjectState.Current} "
+        + $"AND EXISTS (SELECT 1 FROM {Files} f WHERE f.id = o.file AND f.message >= 0))";
 
-    /// <summary>The rows <c>f</c> of <see cref="Files"/>, each with its current object <c>o</c> if it has one.</summary>
+    /// <summary>
+    /// The SQL join of each row <c>f</c> of <see cref="Files"/> with its current object <c>o</c>, if any.
+    /// </summary>
     public string FilesWithObjects =>
         $"{Files} f LEFT JOIN {Objects} o ON o.file = f.id AND o.state = {ObjectState.Current}";
 
-    /// <summary>The condition that a row of <see cref="FilesWithObjects"/> has neither an object nor a piece.</summary>
+    /// <summary>
+    /// The SQL condition that a row of <see cref="FilesWithObjects"/> has neither an object nor a piece.
+    /// </summary>
     public string HasNoContent => $"(o.id IS NULL AND NOT EXISTS (SELECT 1 FROM {Pieces} p WHERE p.file = f.id))";
 
-    /// <summary>The condition that a time column, by the database's clock, is older.</summary>
+    /// <summary>Returns the SQL condition that a time column is at least that old by the database's clock.</summary>
     public string IsOlder(string column, TimeSpan age) =>
         $"{column} <= {store.Sql.NowMs} - {(long)age.TotalMilliseconds}";
 
@@ -137,7 +164,10 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
             return _reader.ReadAsync(new StoreStatement(sql, values), read);
         });
 
-    /// <summary>All rows of a query that takes <c>@after</c>, and whose first column is the unique text by which it is ordered.</summary>
+    /// <summary>
+    /// Streams all rows of a query, page by page. The query's first column must be a unique text, and the query must
+    /// select only rows in which that column is greater than <c>@after</c>.
+    /// </summary>
     public async IAsyncEnumerable<T> EachAsync<T>(
         string sql,
         Func<DbDataReader, T> read,
@@ -163,17 +193,17 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public Task WriteAsync(string sql, params (string Name, object Value)[] values) =>
         WriteAsync([new StoreStatement(sql, values)]);
 
-    /// <summary>In one commit, which may still happen after a failure.</summary>
+    /// <summary>Runs the statements in one transaction. If the call fails, the transaction may still commit.</summary>
     public async Task WriteAsync(IReadOnlyList<StoreStatement> statements)
     {
-        using var limit = new CancellationTokenSource(s_patience);
+        using var timeout = new CancellationTokenSource(s_writeTimeout);
         await HostException
             .OfStoreAsync(async () =>
             {
                 FaultPoints.Pass(FaultPoints.Sql, statements[0].Sql);
                 await _writer
-                    .Value.WriteAsync(new StatementWork(statements, limit.Token))
-                    .WaitAsync(limit.Token)
+                    .Value.WriteAsync(new StatementWork(statements, timeout.Token))
+                    .WaitAsync(timeout.Token)
                     .ConfigureAwait(false);
                 FaultPoints.Pass(FaultPoints.Sql, $"after {statements[0].Sql}");
                 return true;
@@ -188,15 +218,18 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     }
 }
 
-/// <summary>The stored values of <c>ac_file_object.state</c>, as SQL.</summary>
+/// <summary>The stored values of <c>ac_file_object.state</c>, as SQL literals.</summary>
 internal static class ObjectState
 {
-    /// <summary>Being written, or left by a crash. After a restore of the database, it may be whole.</summary>
+    /// <summary>
+    /// The object is being written, or was left by a crash. After a restore of the database, it may in fact be
+    /// complete.
+    /// </summary>
     public const string Pending = "'pending'";
 
-    /// <summary>The file's content.</summary>
+    /// <summary>The object is the file's current content.</summary>
     public const string Current = "'current'";
 
-    /// <summary>The file has moved. Downloads that began before may still read it.</summary>
+    /// <summary>The file has been moved. Downloads that began before the move may still read this object.</summary>
     public const string Replaced = "'replaced'";
 }

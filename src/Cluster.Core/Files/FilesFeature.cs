@@ -5,7 +5,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Files;
 
-/// <summary>Gives a node its file stores, and watches them. A store that fails is a warning: the chat goes on without files.</summary>
+/// <summary>
+/// Configures a node's file stores and monitors them. A failing store only causes a warning, and the chat continues
+/// without files.
+/// </summary>
 internal sealed class FilesFeature(
     NodeState node,
     FileContents contents,
@@ -13,18 +16,18 @@ internal sealed class FilesFeature(
     IReadOnlyList<string> secrets
 ) : NodeFeature
 {
-    private static readonly TimeSpan s_countEvery = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_usageCheckInterval = TimeSpan.FromHours(1);
 
-    private volatile string?[] _census = [];
-    private volatile string[] _ofUse = [];
-    private long? _countedAt;
+    private volatile string?[] _strayWarnings = [];
+    private volatile string[] _usageWarnings = [];
+    private long? _usageCheckedAt;
 
     public override IEnumerable<string?> Warnings =>
         [
             .. contents.Stores.Others.Select(store => store.Warning),
             contents.Lost.Warning,
-            .. _ofUse,
-            .. TakesCensus() ? _census : [],
+            .. _usageWarnings,
+            .. SearchesForStrays() ? _strayWarnings : [],
         ];
 
     public override void Configure(NodeContext context)
@@ -35,7 +38,11 @@ internal sealed class FilesFeature(
             context.Services.GetServices<IFileStore>()
         );
         foreach (var store in contents.Stores.Others)
-            (store.MayMark, store.ReportedAtLeast) = (true, 3 * node.Times.DiagnosticsInterval);
+        {
+            store.MayMark = true;
+            store.ReportedAtLeast = 3 * node.Times.DiagnosticsInterval;
+        }
+
         contents.Owners.Secrets = secrets;
         contents.Owners.IsNode = true;
         contents.MayLeaveDatabase = () => node.MemberWithout(FileStores.Capability) is null;
@@ -44,8 +51,13 @@ internal sealed class FilesFeature(
     public override void Joining(NodeContext context, MembershipAgent membership) =>
         membership.StoreLostCommits += contents.Strays.CountAgain;
 
-    /// <summary>The tool takes the seal of the node that has claimed last, so a node that is ready must have claimed.</summary>
-    /// <remarks>A failure must not keep the chat from starting. <see cref="WatchAsync"/> tries again, and reports it.</remarks>
+    /// <summary>
+    /// Claims an owner before the node becomes ready, because the CLI uses the seal of the node that claimed last; see
+    /// <see cref="FileOwners"/>.
+    /// </summary>
+    /// <remarks>
+    /// A failure must not keep the chat from starting. <see cref="WatchAsync"/> retries the claim and reports failures.
+    /// </remarks>
     public override async Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
         if (contents.Stores.Others.Count > 0)
@@ -54,9 +66,9 @@ internal sealed class FilesFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        var every = node.Times.FileStoreInterval;
+        var interval = node.Times.FileStoreInterval;
         context.Run(
-            new("file-stores", "The file stores are not watched", every, WatchAsync)
+            new("file-stores", "The file stores are not watched", interval, WatchAsync)
             {
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.Zero,
@@ -66,9 +78,9 @@ internal sealed class FilesFeature(
         if (contents.Stores.Others.Count == 0)
             return;
         context.Run(
-            new("file-census", "Objects that the database does not know are not found", every, TakeCensusAsync)
+            new("file-census", "Objects that the database does not know are not found", interval, FindStraysAsync)
             {
-                IsHere = TakesCensus,
+                IsHere = SearchesForStrays,
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.FromSeconds(1),
                 Clock = node.Clock,
@@ -76,20 +88,20 @@ internal sealed class FilesFeature(
         );
     }
 
-    private bool TakesCensus() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
+    private bool SearchesForStrays() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {
         if (contents.Stores.Others.Count > 0)
             await contents.Owners.ClaimAsync().ConfigureAwait(false);
         if (
-            _ofUse.Length > 0
+            _usageWarnings.Length > 0
             || contents.Stores.WasAskedForUnknown
-            || _countedAt is not { } countedAt
-            || node.Clock.GetElapsedTime(countedAt) >= s_countEvery
+            || _usageCheckedAt is not { } checkedAt
+            || node.Clock.GetElapsedTime(checkedAt) >= s_usageCheckInterval
         )
         {
-            await CountAsync().ConfigureAwait(false);
+            await CheckUsageAsync().ConfigureAwait(false);
         }
 
         await Task.WhenAll(contents.Stores.Others.Select(ProbeAsync)).ConfigureAwait(false);
@@ -103,24 +115,29 @@ internal sealed class FilesFeature(
         await contents.Places.RecordAsync(store.Name).ConfigureAwait(false);
     }
 
-    private async Task CountAsync()
+    /// <summary>Refreshes the warnings about stores that are not configured and files of another cluster.</summary>
+    private async Task CheckUsageAsync()
     {
         contents.Stores.WasAskedForUnknown = false;
-        var use = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
-        _ofUse =
+        var usage = await new FileInventory(contents).UseAsync().ConfigureAwait(false);
+        _usageWarnings =
         [
-            .. use.Select(store => contents.Stores.FaultOf(store.Store))
-                .Append(FileInventory.BorrowedWarning(use))
+            .. usage
+                .Select(store => contents.Stores.FaultOf(store.Store))
+                .Append(FileInventory.BorrowedWarning(usage))
                 .OfType<string>(),
         ];
-        _countedAt = node.Clock.GetTimestamp();
+        _usageCheckedAt = node.Clock.GetTimestamp();
     }
 
-    /// <summary>A store that fails has a warning of its own, and is counted when it is back.</summary>
-    private async Task<NextStep> TakeCensusAsync(CancellationToken stop)
+    /// <summary>
+    /// Looks for objects that the database does not know. A failing store has its own warning, and is searched once it
+    /// has recovered.
+    /// </summary>
+    private async Task<NextStep> FindStraysAsync(CancellationToken stop)
     {
         var usable = contents.Stores.Others.Where(store => store.IsUsable);
-        _census = await Task.WhenAll(usable.Select(store => contents.Strays.WarningAsync(store, stop)))
+        _strayWarnings = await Task.WhenAll(usable.Select(store => contents.Strays.WarningAsync(store, stop)))
             .ConfigureAwait(false);
         return NextStep.AfterPeriod;
     }

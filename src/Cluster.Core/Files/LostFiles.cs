@@ -2,57 +2,71 @@ using System.Collections.Concurrent;
 
 namespace ActorCluster.Files;
 
-/// <summary>The files that this node has found lost or damaged, until they are repaired, given up or deleted. Thread-safe.</summary>
+/// <summary>
+/// Remembers the files that this node has found lost or damaged, until they are repaired, given up or deleted.
+/// Thread-safe.
+/// </summary>
 internal sealed class LostFiles
 {
-    /// <summary>The one that was found first makes room. A further download adds it again.</summary>
-    private const int CountMax = 100;
+    /// <summary>Beyond this number, the oldest entry is dropped. Another download of that file adds it again.</summary>
+    private const int MaxEntries = 100;
 
-    /// <summary>On average, damaged files are read again at no more than this rate.</summary>
-    private const double ComparedBytesPerSecond = 10 << 20;
+    /// <summary>The maximum average rate at which damaged files are read to verify them again.</summary>
+    private const double VerifiedBytesPerSecond = 10 << 20;
+
+    /// <summary>How far the verification may run ahead of <see cref="VerifiedBytesPerSecond"/>.</summary>
+    private static readonly TimeSpan s_maxBurst = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentDictionary<string, Entry> _files = new();
-    private long _added;
-    private long _turns;
-    private DateTimeOffset _restsUntil;
+    private long _addedCount;
+    private long _verificationCount;
+    private DateTimeOffset _budgetUsedUntil;
 
-    public string? Warning =>
-        _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault() is { Value: { } first, Key: var file }
-            ? (first.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{first.Store}'")
-                + " has lost the content of a file, or damaged it. "
-                + (
-                    FileStores.IsOfApplication(first.Store)
-                        ? $"To repair it, copy files/{file} of a backup to the key {first.Key}. Or delete its message."
-                        : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}"
-                )
-            : null;
+    /// <summary>A warning with advice for the oldest entry, or null if there are no entries.</summary>
+    public string? Warning
+    {
+        get
+        {
+            var (file, oldest) = _files.ToArray().OrderBy(found => found.Value.Number).FirstOrDefault();
+            if (oldest is null)
+                return null;
+            var subject = oldest.Store == DatabaseFileStore.Called ? "The cluster" : $"The file store '{oldest.Store}'";
+            var advice = FileStores.IsOfApplication(oldest.Store)
+                ? $"To repair it, copy files/{file} of a backup to the key {oldest.Key}. Or delete its message."
+                : $"actorcluster check --contents lists such files. {FileInventory.PutBackAdvice}";
+            return $"{subject} has lost the content of a file, or damaged it. {advice}";
+        }
+    }
 
     public void Add(StoredFile file, string key)
     {
         if (file.IsGivenUp)
             return;
-        _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _added)));
-        if (_files.ToArray() is { Length: > CountMax } all)
+        _files.TryAdd(file.Id, new Entry(file.Store, key, Interlocked.Increment(ref _addedCount)));
+        if (_files.ToArray() is { Length: > MaxEntries } all)
             _files.TryRemove(all.MinBy(entry => entry.Value.Number));
     }
 
-    /// <summary>Forgets those that are back, given up or deleted. The damaged ones are compared in turns. One caller at a time.</summary>
+    /// <summary>
+    /// Removes the files that are intact again, given up or deleted. Damaged files are verified in turn, at a limited
+    /// rate. Only one caller at a time may call this method.
+    /// </summary>
     public async Task CheckAsync(FileContents contents, TimeProvider clock, CancellationToken stop)
     {
         var now = clock.GetUtcNow();
-        if (_restsUntil < now)
-            _restsUntil = now;
-        foreach (var (id, entry) in _files.ToArray().OrderBy(entry => entry.Value.LastTurn))
+        if (_budgetUsedUntil < now)
+            _budgetUsedUntil = now;
+        foreach (var (id, entry) in _files.ToArray().OrderBy(entry => entry.Value.LastVerification))
         {
             if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is { IsGivenUp: false } file)
             {
                 if (
-                    _restsUntil - now > TimeSpan.FromSeconds(30)
+                    _budgetUsedUntil - now > s_maxBurst
                     || await contents.CheckAsync(file, stop).ConfigureAwait(false) is not null
                 )
                     continue;
-                _restsUntil += TimeSpan.FromSeconds(file.Bytes / ComparedBytesPerSecond);
-                entry.LastTurn = ++_turns;
+                _budgetUsedUntil += TimeSpan.FromSeconds(file.Bytes / VerifiedBytesPerSecond);
+                entry.LastVerification = ++_verificationCount;
                 if (await contents.CompareAsync(file, stop).ConfigureAwait(false) is not null)
                     continue;
             }
@@ -63,6 +77,6 @@ internal sealed class LostFiles
 
     private sealed record Entry(string Store, string Key, long Number)
     {
-        public long LastTurn { get; set; }
+        public long LastVerification { get; set; }
     }
 }

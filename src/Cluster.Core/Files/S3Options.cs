@@ -1,6 +1,6 @@
 namespace ActorCluster.Files;
 
-/// <summary>A bucket of Amazon S3 or of a compatible server.</summary>
+/// <summary>Configures the file store <c>s3</c>: a bucket of Amazon S3 or of a compatible server.</summary>
 public sealed class S3Options
 {
     internal const string StoreName = "s3";
@@ -11,12 +11,14 @@ public sealed class S3Options
     /// <summary>A folder in the bucket, such as <c>chat/files</c>; empty for none.</summary>
     public string Prefix { get; set; } = "";
 
-    /// <summary>The address of a compatible server, such as <c>https://s3.example.com</c>; empty for Amazon S3.</summary>
+    /// <summary>
+    /// The address of a compatible server, such as <c>https://s3.example.com</c>; empty for Amazon S3.
+    /// </summary>
     public string Url { get; set; } = "";
 
     /// <summary>
-    /// With a <see cref="Url"/>: whether the bucket is named in the path, the default. If false, it is named in the host name, which
-    /// some providers require.
+    /// Whether the bucket is named in the URL's path, which is the default. If false, it is named in the host name, as
+    /// some providers require. Applies only if <see cref="Url"/> is set.
     /// </summary>
     public bool PathStyle { get; set; } = true;
 
@@ -29,7 +31,10 @@ public sealed class S3Options
     /// <summary>The secret of the access key.</summary>
     public string Secret { get; set; } = "";
 
-    /// <summary>Instead of an access key, lets the AWS SDK find credentials: in its variables, profiles or the machine's role.</summary>
+    /// <summary>
+    /// Whether the AWS SDK looks for credentials in its environment variables, its profiles or the machine's role,
+    /// instead of using <see cref="AccessKey"/>.
+    /// </summary>
     public bool FindCredentials { get; set; }
 
     internal IEnumerable<string> Faults()
@@ -43,20 +48,20 @@ public sealed class S3Options
         }
 
         if (!Bucket.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_'))
-            yield return $"{Section}:Bucket is '{Bucket}'; give only the bucket's name, and a folder in it as {Section}:Prefix.";
-        if (
-            Url.Length > 0
-            && !(
-                Uri.TryCreate(Url, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "" }
-            )
-        )
-            yield return $"{Section}:Url is no http or https address without a password; give one such as https://s3.example.com.";
+            yield return $"{Section}:Bucket is '{Bucket}'; give only the bucket's name, "
+                + $"and a folder in it as {Section}:Prefix.";
+        if (Url.Length > 0 && !IsHttpUrlWithoutCredentials(Url))
+            yield return $"{Section}:Url is not an http or https address, or contains a password; "
+                + "give one such as https://s3.example.com.";
         if (Region.Length == 0 || !Region.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
             yield return $"{Section}:Region is '{Region}'; give one such as eu-central-1.";
         if (!FindCredentials && (AccessKey.Length == 0 || Secret.Length == 0))
             yield return $"{Section} has no credentials; give AccessKey and Secret, or set FindCredentials.";
     }
+
+    private static bool IsHttpUrlWithoutCredentials(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "http" or "https", UserInfo: "" };
 }
 
-/// <summary>Registered by the package ActorCluster.Files.S3.</summary>
+/// <summary>The factory of the S3 store, which the package ActorCluster.Files.S3 registers.</summary>
 internal sealed record S3Support(Func<S3Options, IFileStore> Create);

@@ -2,26 +2,30 @@ using System.Data.Common;
 
 namespace ActorCluster.Files;
 
-/// <summary>A whole file, and where its content is.</summary>
-/// <param name="Id">The file's.</param>
-/// <param name="Bytes">Its length.</param>
+/// <summary>A completely uploaded file, and the store that has its content.</summary>
+/// <param name="Id">The file's id.</param>
+/// <param name="Bytes">The file's length.</param>
 /// <param name="Store">The store's name.</param>
-/// <param name="Sha256">Of what was uploaded; empty if a node of 0.3.0 or older has stored it.</param>
-/// <param name="IsGivenUp">It is handled as any other, but its loss is no fault.</param>
+/// <param name="Sha256">The hash of the uploaded content, or empty if a node of 0.3.0 or older stored the file.</param>
+/// <param name="IsGivenUp">
+/// Whether the operator has accepted the file's loss. The file is handled like any other, but its loss is not an error.
+/// </param>
 internal sealed record StoredFile(string Id, long Bytes, string Store, string Sha256, bool IsGivenUp = false)
 {
-    /// <summary>The expression for <see cref="Store"/> in <see cref="FileTables.FilesWithObjects"/>.</summary>
+    /// <summary>The SQL expression for <see cref="Store"/> in <see cref="FileTables.FilesWithObjects"/>.</summary>
     public const string StoreColumn = $"coalesce(o.store, '{DatabaseFileStore.Called}')";
 
     public bool HasHash => Sha256.Length > 0;
 
-    /// <summary>Its problem if its content is missing or too short, unlike one that a retry may read.</summary>
+    /// <summary>
+    /// The problem text for content that is missing or truncated, as opposed to content that a retry might read.
+    /// </summary>
     public string Lost =>
         Store == DatabaseFileStore.Called
             ? $"Neither the database nor another store has the content of the file {Id}."
             : $"The file store '{Store}' has lost the content of the file {Id}.";
 
-    /// <summary>Its problem if its content has another hash than it should.</summary>
+    /// <summary>The problem text for content that does not match its hash.</summary>
     public string Damaged =>
         $"The file {Id} in the store '{Store}' is damaged"
         + (
@@ -30,21 +34,24 @@ internal sealed record StoredFile(string Id, long Bytes, string Store, string Sh
                 : ", or else its copy in an earlier backup is: they differ."
         );
 
-    /// <summary>Whether a problem of it is <see cref="Lost"/> or <see cref="Damaged"/>, which no retry ends.</summary>
+    /// <summary>
+    /// Returns whether a problem text is <see cref="Lost"/> or <see cref="Damaged"/>, which no retry can fix.
+    /// </summary>
     public bool IsLoss(string? problem) => problem == Lost || problem == Damaged;
 
-    /// <summary>Whether a problem of it is one that the operator has accepted.</summary>
+    /// <summary>Returns whether a problem text is a loss that the operator has accepted.</summary>
     public bool IsAccepted(string? problem) => IsGivenUp && IsLoss(problem);
 
-    /// <summary>What <see cref="Read"/> needs of <see cref="FileTables.FilesWithObjects"/>.</summary>
-    public static async Task<string> ColumnsAsync(FileTables tables) =>
-        $"f.id, f.bytes, {StoreColumn}, "
-        + (
-            await tables.HasAsync(tables.Hashes).ConfigureAwait(false)
-                ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)"
-                : "NULL"
-        )
-        + $", {await tables.IsGivenUpAsync().ConfigureAwait(false)}";
+    /// <summary>
+    /// Returns the columns of <see cref="FileTables.FilesWithObjects"/> that <see cref="Read"/> expects.
+    /// </summary>
+    public static async Task<string> ColumnsAsync(FileTables tables)
+    {
+        var hasHashes = await tables.HasAsync(tables.Hashes).ConfigureAwait(false);
+        var sha256 = hasHashes ? $"(SELECT sha256 FROM {tables.Hashes} WHERE file = f.id)" : "NULL";
+        var isGivenUp = await tables.IsGivenUpAsync().ConfigureAwait(false);
+        return $"f.id, f.bytes, {StoreColumn}, {sha256}, {isGivenUp}";
+    }
 
     public static StoredFile Read(DbDataReader row) =>
         new(

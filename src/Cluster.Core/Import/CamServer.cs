@@ -3,13 +3,15 @@ using ActorCluster.Controller;
 
 namespace ActorCluster.Import;
 
-/// <summary>What the keys of <c>cam.ini</c> mean here.</summary>
-internal sealed class CamServer(Imported imported)
+/// <summary>
+/// Translates the keys of <c>cam.ini</c>, the configuration file of the product CAMServer, into cluster settings.
+/// </summary>
+internal sealed class CamServer(Imported result)
 {
     private const string HostsKey = "cam.clusterhosts";
-    private const int UsualPort = 8080;
+    private const int DefaultPort = 8080;
 
-    private static readonly string[] s_keys =
+    private static readonly string[] s_knownKeys =
     [
         "cam.clusterHosts",
         "cam.clusterHostsDesc",
@@ -20,29 +22,31 @@ internal sealed class CamServer(Imported imported)
 
     private List<ImportedHost> _hosts = [];
 
+    /// <summary>Imports the keys. The list of hosts comes first, because other keys refer to it.</summary>
     public void Take(IReadOnlyList<ForeignKey> keys)
     {
         var last = keys.GroupBy(k => k.Word).ToDictionary(same => same.Key, same => same.Last());
         foreach (var key in keys.OrderBy(k => k.Word != HostsKey))
         {
             if (last[key.Word] != key)
-                imported.Pass(key, "a later line sets it again");
+                result.Pass(key, "a later line sets it again");
             else if (key.Value.Length == 0)
-                imported.Add(key, "it is empty");
+                result.Add(key, "it is empty");
             else
-                Take(key);
+                Import(key);
         }
     }
 
-    private void Take(ForeignKey key)
+    private void Import(ForeignKey key)
     {
         switch (key.Word)
         {
             case HostsKey:
-                imported.Hosts.AddRange(_hosts = HostsOf(key));
-                imported.Add(
+                result.Hosts.AddRange(_hosts = ParseHosts(key));
+                result.Add(
                     key,
-                    "the order for clients, placement and the controller; each node takes its name and addresses from its own entry",
+                    "the order for clients, placement and the controller; "
+                        + "each node takes its name and addresses from its own entry",
                     ("Hosts", Names(_hosts)),
                     ("Failover:Prefer", Names(_hosts)),
                     ("Node:Name", null),
@@ -51,48 +55,18 @@ internal sealed class CamServer(Imported imported)
                 );
                 break;
             case "cam.clusterhostsdesc":
-                var words = key.Value.TrimEnd(';', '；', ' ').Split([';', '；'], StringSplitOptions.TrimEntries);
-                if (words.Length == 1 && _hosts.Count > 1)
-                {
-                    imported.Add(
-                        key,
-                        $"it is one text for {_hosts.Count} hosts, so it labels none; separate their labels by semicolons"
-                    );
-                    break;
-                }
-
-                imported.Add(
-                    key,
-                    "for clients and the control centre"
-                        + (
-                            words.Length == _hosts.Count
-                                ? ""
-                                : $"; it has {words.Length} for {_hosts.Count} hosts, taken in their order"
-                        ),
-                    [.. _hosts.Zip(words, (host, word) => ($"Descriptions:{host.Name}", (object?)word))]
-                );
+                ImportDescriptions(key);
                 break;
             case "cam.serverdatepath" or "cam.serverdatapath":
-                imported.Add(
+                result.Add(
                     key,
                     "a backup goes there each night, including all uploaded files, which are kept in the database",
                     ("Backup:Folder", key.Value)
                 );
                 break;
             case "cam.enabledsingleprocessinghost":
-                var name = ForeignKey.Narrow(key.Value);
-                var first = (
-                    ImportedHost.Find(_hosts, name)
-                    ?? _hosts.Find(h => h.Machine.Equals(name, StringComparison.OrdinalIgnoreCase))
-                )?.Name
-                    ?? (
-                        _hosts.Count == 0 && PlainName.Is(name)
-                            ? name
-                            : throw key.Fault(
-                                $"is '{key.Value}', which is none of cam.clusterHosts: {Names(_hosts)}; name one of them"
-                            )
-                    );
-                imported.Add(
+                var first = FindProcessingHost(key);
+                result.Add(
                     key,
                     "controllers and jobs run on that host; on the next of the list while it is down",
                     ("Failover:Prefer", string.Join(',', _hosts.Select(h => h.Name).Prepend(first).Distinct())),
@@ -101,24 +75,64 @@ internal sealed class CamServer(Imported imported)
                 );
                 break;
             case "cam.disablelannetwork":
-                imported.Add(
+                result.Add(
                     key,
                     "such a node announces no LAN address, and comes last for controllers",
                     ("Node:DisableLan", key.Flag)
                 );
                 break;
-            case var word when Array.Find(s_keys, known => IsNear(word, known.ToLowerInvariant())) is { } near:
-                imported.Pass(key, $"no key of CAMServer; {near} is");
-                imported.Warnings.Add($"{key.Place}: {key.Name} is ignored. The key is called {near}.");
+            case var word
+                when Array.Find(s_knownKeys, known => IsSimilar(word, known.ToLowerInvariant())) is { } similar:
+                result.Pass(key, $"not a key of CAMServer; a similar key is {similar}");
+                result.Warnings.Add($"{key.Place}: {key.Name} is ignored. The key is called {similar}.");
                 break;
             default:
-                imported.Pass(key, "none of CAMServer's keys for a cluster");
+                result.Pass(key, "none of CAMServer's keys for a cluster");
                 break;
         }
     }
 
-    private static List<ImportedHost> HostsOf(ForeignKey key)
+    private void ImportDescriptions(ForeignKey key)
     {
+        var labels = key.Value.TrimEnd(';', '；', ' ').Split([';', '；'], StringSplitOptions.TrimEntries);
+        if (labels.Length == 1 && _hosts.Count > 1)
+        {
+            result.Add(
+                key,
+                $"it is one text for {_hosts.Count} hosts, so it labels none; separate their labels by semicolons"
+            );
+            return;
+        }
+
+        var mismatch =
+            labels.Length == _hosts.Count
+                ? ""
+                : $"; it has {labels.Length} for {_hosts.Count} hosts, taken in their order";
+        result.Add(
+            key,
+            "for clients and the control centre" + mismatch,
+            [.. _hosts.Zip(labels, (host, label) => ($"Descriptions:{host.Name}", (object?)label))]
+        );
+    }
+
+    /// <summary>
+    /// Returns the node name of the host that a key names. If the file lists no hosts, any valid name is accepted.
+    /// </summary>
+    private string FindProcessingHost(ForeignKey key)
+    {
+        var name = ForeignKey.Narrow(key.Value);
+        var host = ImportedHost.Find(_hosts, name)
+            ?? _hosts.Find(h => h.Machine.Equals(name, StringComparison.OrdinalIgnoreCase));
+        if (host is not null)
+            return host.Name;
+        if (_hosts.Count == 0 && PlainName.Is(name))
+            return name;
+        throw key.Fault($"is '{key.Value}', which is none of cam.clusterHosts: {Names(_hosts)}; name one of them");
+    }
+
+    private static List<ImportedHost> ParseHosts(ForeignKey key)
+    {
+        // A comment that begins with a semicolon would be taken for another host.
         if (
             key.Value.Split(" ;") is [var before, .., var last]
             && before.Contains(':', StringComparison.Ordinal)
@@ -129,35 +143,42 @@ internal sealed class CamServer(Imported imported)
         var urls = ForeignKey
             .Narrow(key.Value)
             .Split([';', ','], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(entry => UrlOf(key, entry))
+            .Select(entry => ParseUrl(key, entry))
             .ToList();
         if (urls.Count is 0 or > Imported.HostsMax)
             throw key.Fault($"has {urls.Count} hosts; give 1 to {Imported.HostsMax}");
-        var hosts = urls.ConvertAll(url => new ImportedHost(
-            (urls.Count(other => other.Host == url.Host) > 1 ? $"{url.IdnHost}-{url.Port}" : url.IdnHost)
-                .Replace(':', '-')
-                .TrimStart('-'),
-            url.IdnHost,
-            new()
-            {
-                ["Node:Clients"] = url.GetLeftPart(UriPartial.Authority),
-                ["Node:Link"] = urls.TrueForAll(other => other.Host == url.Host) ? "127.0.0.1:0" : $"{url.Host}:0",
-            }
-        ));
-        foreach (var (twice, _) in hosts.CountBy(h => h.Name).Where(name => name.Value > 1))
-            throw key.Fault($"has {twice} twice; name each server once");
-        foreach (var odd in hosts.Where(h => !PlainName.Is(h.Name)))
-            throw key.Fault($"has '{odd.Name}'; {PlainName.Mend}");
+        var isOneMachine = urls.TrueForAll(other => other.Host == urls[0].Host);
+        var hosts = urls.ConvertAll(url =>
+        {
+            var sharesMachine = urls.Count(other => other.Host == url.Host) > 1;
+            var name = sharesMachine ? $"{url.IdnHost}-{url.Port}" : url.IdnHost;
+            return new ImportedHost(
+                name.Replace(':', '-').TrimStart('-'),
+                url.IdnHost,
+                new()
+                {
+                    ["Node:Clients"] = url.GetLeftPart(UriPartial.Authority),
+                    ["Node:Link"] = isOneMachine ? "127.0.0.1:0" : $"{url.Host}:0",
+                }
+            );
+        });
+        foreach (var (duplicate, _) in hosts.CountBy(h => h.Name).Where(name => name.Value > 1))
+            throw key.Fault($"has {duplicate} twice; name each server once");
+        foreach (var invalid in hosts.Where(h => !PlainName.Is(h.Name)))
+            throw key.Fault($"has '{invalid.Name}'; {PlainName.Mend}");
         return hosts;
     }
 
-    private static Uri UrlOf(ForeignKey key, string entry)
+    private static Uri ParseUrl(ForeignKey key, string entry)
     {
         entry = string.Join(':', entry.Split(':', StringSplitOptions.TrimEntries));
-        var text =
-            entry.Contains("//", StringComparison.Ordinal) ? entry
-            : NodeLink.TryParse(entry.TrimEnd('/'), out _) ? $"http://{entry}"
-            : $"http://{entry}:{UsualPort}";
+        var text = entry;
+        if (!entry.Contains("//", StringComparison.Ordinal))
+        {
+            var hasPort = NodeLink.TryParse(entry.TrimEnd('/'), out _);
+            text = hasPort ? $"http://{entry}" : $"http://{entry}:{DefaultPort}";
+        }
+
         return
             text.All(char.IsAscii)
             && Uri.TryCreate(text, UriKind.Absolute, out var url)
@@ -166,8 +187,10 @@ internal sealed class CamServer(Imported imported)
             : throw key.Fault($"has '{entry}'; give host:port, separated by semicolons");
     }
 
-    /// <summary>Whether two keys differ in one place, by two characters at most.</summary>
-    private static bool IsNear(string one, string other)
+    /// <summary>
+    /// Returns whether two keys differ in only one place, by at most two characters, as after a typo.
+    /// </summary>
+    private static bool IsSimilar(string one, string other)
     {
         var start = one.AsSpan().CommonPrefixLength(other);
         var end = one[start..]

@@ -5,24 +5,25 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Import;
 
-/// <summary>An entry of another product's file.</summary>
-/// <param name="Name">As it is written.</param>
-/// <param name="Values">One, or the arguments of a call.</param>
-/// <param name="Place">File, line and column.</param>
+/// <summary>An entry of another product's configuration file.</summary>
+/// <param name="Name">The entry's name as it is written.</param>
+/// <param name="Values">The entry's single value, or the arguments of a call.</param>
+/// <param name="Place">The file, line and column of the entry.</param>
 internal sealed record ForeignKey(string Name, IReadOnlyList<string> Values, string Place)
 {
-    /// <summary>What the file calls each value; empty for one without a name.</summary>
+    /// <summary>The name that the file gives to each value, or an empty string for a value without a name.</summary>
     public IReadOnlyList<string> Labels { get; init; } = [];
 
-    /// <summary>It belongs to something inside the file, and not to the whole.</summary>
+    /// <summary>Whether the entry configures a nested object instead of the file's root object.</summary>
     public bool IsNested { get; init; }
 
     public string Value => string.Join(", ", Values);
 
-    /// <summary>Whatever its case; a setter is called by what it sets.</summary>
+    /// <summary>The name in lower case, without the prefix "set" of a setter.</summary>
     public string Word =>
         Name.ToLowerInvariant() is var word && word.StartsWith("set", StringComparison.Ordinal) ? word[3..] : word;
 
+    /// <summary>The value as a boolean. It throws if the value is not one.</summary>
     public bool Flag =>
         Narrow(Value).ToLowerInvariant() switch
         {
@@ -31,13 +32,16 @@ internal sealed record ForeignKey(string Name, IReadOnlyList<string> Values, str
             _ => throw Fault($"is '{Value}'; give true or false"),
         };
 
-    /// <summary>A Japanese keyboard gives letters, digits and signs at full width.</summary>
+    /// <summary>
+    /// Converts full-width letters, digits and signs, as a Japanese keyboard produces them, to ASCII.
+    /// </summary>
     public static string Narrow(string text) =>
         text.Aggregate(new StringBuilder(), (narrow, c) =>
                 narrow.Append(c is >= '！' and <= '～' ? (char)(c - '！' + '!') : c)
             )
             .ToString();
 
+    /// <summary>Parses a number from 0 to <paramref name="most"/>, and throws if the text is not one.</summary>
     public int Number(string text, int most) =>
         int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
         && number >= 0
@@ -45,5 +49,9 @@ internal sealed record ForeignKey(string Name, IReadOnlyList<string> Values, str
             ? number
             : throw Fault($"has '{text}'; give 0 to {most}");
 
-    public ClusterStartException Fault(string what) => new(OneLine.Of($"{Place}: {Name} {what}."));
+    /// <summary>
+    /// Returns the error for this entry. <paramref name="problem"/> continues a sentence that begins with the entry's
+    /// name.
+    /// </summary>
+    public ClusterStartException Fault(string problem) => new(OneLine.Of($"{Place}: {Name} {problem}."));
 }

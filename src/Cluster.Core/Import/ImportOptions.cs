@@ -1,16 +1,19 @@
 namespace ActorCluster.Import;
 
 /// <summary>
-/// Files of CAMServer and Lobster that are read at each start. What the section <c>Cluster</c> says itself comes before them.
+/// Names configuration files of the products CAMServer and Lobster, which are read at each start. Settings in the
+/// section <c>Cluster</c> take precedence over them.
 /// </summary>
 public sealed class ImportOptions
 {
-    /// <summary>Path of CAMServer's <c>cam.ini</c>.</summary>
+    /// <summary>The path of CAMServer's <c>cam.ini</c>.</summary>
     public string CamIni { get; set; } = "";
 
-    /// <summary>Path of Lobster's <c>loadbalance.xml</c>.</summary>
+    /// <summary>The path of Lobster's <c>loadbalance.xml</c>.</summary>
     public string LoadBalanceXml { get; set; } = "";
 
-    /// <summary>Path of Lobster's <c>factory.xml</c>, whose id says which of the nodes this one is.</summary>
+    /// <summary>
+    /// The path of Lobster's <c>factory.xml</c>, whose id identifies this node among the listed nodes.
+    /// </summary>
     public string FactoryXml { get; set; } = "";
 }

@@ -3,7 +3,9 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
-/// <summary>Lines of <c>key=value</c>, as people type them and as Java writes its properties.</summary>
+/// <summary>
+/// Parses lines of <c>key=value</c>, both as they are typed by hand and as Java writes its properties files.
+/// </summary>
 internal static partial class IniKeys
 {
     public static IEnumerable<ForeignKey> Of(ForeignFile file)
@@ -11,11 +13,14 @@ internal static partial class IniKeys
         var lines = file.Text.Split('\n');
         for (var i = 0; i < lines.Length; i++)
         {
-            var (line, number, column) = (lines[i].Trim(), i + 1, lines[i].Length - lines[i].TrimStart().Length + 1);
+            var line = lines[i].Trim();
+            var number = i + 1;
+            var column = lines[i].Length - lines[i].TrimStart().Length + 1;
             if (ForeignFile.IsComment(line) || Section().IsMatch(line))
                 continue;
             var parts = new List<string> { line };
-            // A path of Windows may end with a backslash too.
+
+            // A trailing backslash continues the line, unless it is the end of a Windows path.
             while (parts[^1].EndsWith('\\') && !WindowsPath().IsMatch(parts[^1]) && i + 1 < lines.Length)
             {
                 parts[^1] = parts[^1][..^1];
@@ -26,15 +31,16 @@ internal static partial class IniKeys
                 throw file.Fault(number, column + entry.Length, "key=value is expected, or # before a comment.");
             yield return new ForeignKey(
                 entry.Groups["key"].Value,
-                [Value(entry.Groups["key"].Value, entry.Groups["value"].Value)],
+                [ParseValue(entry.Groups["key"].Value, entry.Groups["value"].Value)],
                 file.Place(number, column)
             );
         }
     }
 
-    private static string Value(string key, string text)
+    private static string ParseValue(string key, string text)
     {
-        // Lists are separated by semicolons, and a description may be "Rack #A" or "Server # 1".
+        // What begins a trailing comment depends on the key: lists are separated by semicolons, and a description may
+        // be "Rack #A" or "Server # 1".
         var comment = key.ToLowerInvariant() switch
         {
             "cam.clusterhosts" => @"\s#.*",
@@ -44,7 +50,8 @@ internal static partial class IniKeys
         text = Quoted().Match(text.Trim()) is { Success: true } quoted
             ? quoted.Groups[2].Value
             : Regex.Replace(text, comment, "").Trim();
-        // One backslash that is no escape of Java's shows that all are meant as they stand.
+
+        // If any backslash is not a Java escape, all backslashes are taken literally.
         return Escape().Replace(text, "").Contains('\\', StringComparison.Ordinal)
             ? text
             : Escape()

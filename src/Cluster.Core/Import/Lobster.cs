@@ -9,76 +9,85 @@ using ActorCluster.Settings;
 
 namespace ActorCluster.Import;
 
-/// <summary>What the entries of <c>loadbalance.xml</c> and <c>factory.xml</c> mean here.</summary>
-internal sealed class Lobster(Imported imported)
+/// <summary>
+/// Translates the entries of <c>loadbalance.xml</c> and <c>factory.xml</c>, the configuration files of the product
+/// Lobster, into cluster settings.
+/// </summary>
+internal sealed class Lobster(Imported result)
 {
-    private const string AddNode = "addnode",
-        ExternalUrl = "externalurl";
+    private const string AddNode = "addnode";
+    private const string ExternalUrl = "externalurl";
 
-    private readonly List<string> _mailed = [.. ClusterEvent.SentKinds];
+    private readonly List<string> _mailedEventKinds = [.. ClusterEvent.SentKinds];
     private readonly List<string> _receivers = [];
 
     public void Take(IReadOnlyList<ForeignKey> keys)
     {
-        TakeNodes([.. keys.Where(k => k.Word == AddNode).Select(Node.Of)]);
-        foreach (var key in keys.Where(k => k.Word != AddNode).OrderBy(k => k.Word == ExternalUrl)) // It says more than a proxy.
+        ImportNodes([.. keys.Where(k => k.Word == AddNode).Select(Node.Parse)]);
+
+        // The external URL is imported last, so that it overrides the downing strategy of the proxy settings.
+        foreach (var key in keys.Where(k => k.Word != AddNode).OrderBy(k => k.Word == ExternalUrl))
         {
             if (key.Values[0].Length == 0)
-                imported.Pass(key, "it is empty");
+                result.Pass(key, "it is empty");
             else
-                Take(key);
+                Import(key);
         }
     }
 
-    private void Take(ForeignKey key)
+    private void Import(ForeignKey key)
     {
         switch (key.Word)
         {
             case "enableloadbalance":
-                imported.Add(key, "whether jobs are spread", ("Jobs:EnableLoadbalance", key.Flag));
+                result.Add(key, "whether jobs are spread", ("Jobs:EnableLoadbalance", key.Flag));
                 break;
             case "controllerrequestsize" or "requestsize":
-                imported.Add(
+                result.Add(
                     key,
-                    "jobs at a time that stay on the controller",
+                    "the number of concurrent jobs that stay on the controller",
                     ("Jobs:ControllerRequestSize", key.Number(key.Value, 1_000))
                 );
                 break;
             case "controllerthreshold" or "statisticthreshold":
-                imported.Add(
+                result.Add(
                     key,
-                    "only kinds that take fewer milliseconds stay there",
+                    "only kinds of jobs that take fewer milliseconds stay on the controller",
                     ("Jobs:ControllerThreshold", key.Number(key.Value, int.MaxValue))
                 );
                 break;
             case "enablefailover":
-                imported.Add(
+                result.Add(
                     key,
                     "whether another node takes over a controller that is lost",
                     ("Failover:Enabled", key.Flag)
                 );
                 break;
             case "failoveratshutdown":
-                imported.Add(key, "whether it does after a graceful stop", ("Failover:AtShutdown", key.Flag));
+                result.Add(
+                    key,
+                    "whether another node takes over after a graceful stop",
+                    ("Failover:AtShutdown", key.Flag)
+                );
                 break;
             case "reconnectinterval":
-                imported.Add(key, "a link that breaks is made again within a second, and triggers nothing");
+                result.Add(key, "a broken link is reconnected within a second, and triggers nothing");
                 break;
             case ExternalUrl:
-                if (WitnessAddress.Fault(key.Values[0]) is { } fault)
-                    throw key.Fault($"is '{WitnessAddress.Shown(key.Values[0])}'; {fault}");
-                imported.Add(
+                if (WitnessAddress.Fault(key.Values[0]) is { } error)
+                    throw key.Fault($"is '{WitnessAddress.Shown(key.Values[0])}'; {error}");
+                result.Add(
                     key,
-                    "a side of a network partition that does not reach it stops; it gets 5 s to answer",
+                    "a side of a network partition that does not reach it stops; it gets 5 s to respond",
                     ("Downing:Strategy", "keep-referee"),
                     ("Downing:Witnesses", key.Values[0].Replace(",", "%2C", StringComparison.Ordinal)),
                     ("Downing:Strict", true)
                 );
                 break;
             case "proxysettings":
-                imported.Add(
+                result.Add(
                     key,
-                    "the database is the witness, so the proxy can go; an external URL comes before it",
+                    "the database is the witness, so the proxy can go; an external URL takes precedence",
                     ("Downing:Strategy", "lease-majority")
                 );
                 break;
@@ -90,54 +99,55 @@ internal sealed class Lobster(Imported imported)
                     _ => ClusterEvent.Lost,
                 };
                 if (!key.Flag)
-                    _mailed.RemoveAll(mailed =>
+                    _mailedEventKinds.RemoveAll(mailed =>
                         mailed == kind || (mailed, kind) is (ClusterEvent.Link, ClusterEvent.Lost)
                     );
-                imported.Add(
+                result.Add(
                     key,
                     $"whether '{kind}' is mailed, once for the whole cluster",
-                    ("Notify:Mail:Events", string.Join(',', _mailed))
+                    ("Notify:Mail:Events", string.Join(',', _mailedEventKinds))
                 );
                 break;
             case "addemail":
                 _receivers.AddRange(key.Values);
                 if (_receivers.Count > 100)
                     throw key.Fault("names more than 100 receivers; give a list's address");
-                imported.Add(
+                result.Add(
                     key,
                     "sent through this machine's mail server, or Cluster:Notify:Mail:Server",
                     ("Notify:Mail:To", string.Join(',', _receivers))
                 );
                 break;
             case "id" or "factoryid" when !key.IsNested:
-                imported.Node = key.Value;
-                imported.Add(
+                result.Node = key.Value;
+                result.Add(
                     key,
                     "which of the nodes this one is",
-                    [("Node:Name", Node.Plain(key.Value)), .. Node.Described(key.Value)]
+                    [("Node:Name", Node.ToNodeName(key.Value)), .. Node.DescriptionSetting(key.Value)]
                 );
                 break;
             case "port" or "heartbeat" or "maxpingretry" or "timeout":
-                imported.Add(
+                result.Add(
                     key,
-                    "not read: where it is for fail-over, as before Lobster 4.6, set Cluster:Node:Link and the times of Cluster:Downing"
+                    "not read: where it is for fail-over, as before Lobster 4.6, "
+                        + "set Cluster:Node:Link and the times of Cluster:Downing"
                 );
                 break;
             default:
-                imported.Pass(
+                result.Pass(
                     key,
-                    key.Word == "addservice" ? "balancing needs no service here" : "nothing here stands for it"
+                    key.Word == "addservice" ? "balancing needs no service here" : "there is no equivalent setting"
                 );
                 break;
         }
     }
 
-    private void TakeNodes(List<Node> nodes)
+    private void ImportNodes(List<Node> nodes)
     {
         if (nodes.Count == 0)
             return;
         if (nodes.Count > Imported.HostsMax)
-            throw nodes[^1].Key.Fault($"is there {nodes.Count} times; give {Imported.HostsMax} nodes at most");
+            throw nodes[^1].Key.Fault($"occurs {nodes.Count} times; give {Imported.HostsMax} nodes at most");
         if (nodes.FindAll(n => n.IsMaster) is [var first, var second, ..])
             throw second.Key.Fault($"makes {second.Name} MASTER, and {first.Name} is already; make one of them SLAVE");
         foreach (
@@ -145,24 +155,27 @@ internal sealed class Lobster(Imported imported)
         )
             throw same.Last().Key.Fault($"names {same.Key} twice; give each node its own name");
 
-        var ours = new DowningOptions();
-        var (beat, wait) = (nodes.Max(n => n.Interval), nodes.Max(n => n.Retries * n.Timeout));
-        var pause = new[] { ours.HeartbeatPause, wait, 2 * beat }.Max();
-        var why =
-            "a node, whose failover port carries all its links, so the message port can be closed"
-            + (
-                beat < ours.Heartbeat || wait < ours.HeartbeatPause
-                    ? $"; times never go below ours: a heartbeat each {beat.TotalMilliseconds} ms and {wait.TotalMilliseconds} ms of silence are raised to at least {ours.Heartbeat.TotalMilliseconds} and {ours.HeartbeatPause.TotalMilliseconds}"
-                    : ""
-            );
-        (string, object?)[] became =
+        var defaults = new DowningOptions();
+        var heartbeat = nodes.Max(n => n.Interval);
+        var silenceTimeout = nodes.Max(n => n.Retries * n.Timeout);
+        var pause = new[] { defaults.HeartbeatPause, silenceTimeout, 2 * heartbeat }.Max();
+        var explanation = "a node, whose failover port carries all its links, so the message port can be closed";
+        if (heartbeat < defaults.Heartbeat || silenceTimeout < defaults.HeartbeatPause)
+        {
+            explanation +=
+                $"; times never go below ours: a heartbeat each {heartbeat.TotalMilliseconds} ms "
+                + $"and {silenceTimeout.TotalMilliseconds} ms of silence are raised to at least "
+                + $"{defaults.Heartbeat.TotalMilliseconds} and {defaults.HeartbeatPause.TotalMilliseconds}";
+        }
+
+        (string, object?)[] settings =
         [
             ("Hosts", string.Join(',', nodes.Select(n => n.Name))),
             ("Failover:Prefer", string.Join(',', nodes.OrderBy(n => !n.IsMaster).Select(n => n.Name))),
-            ("Downing:Heartbeat", new[] { ours.Heartbeat, beat }.Max()),
+            ("Downing:Heartbeat", new[] { defaults.Heartbeat, heartbeat }.Max()),
             ("Downing:HeartbeatPause", pause),
-            ("Downing:StableAfter", new[] { ours.StableAfter, pause }.Max()),
-            ("Downing:SilentAfter", new[] { ours.SilentAfter, 2 * pause }.Max()),
+            ("Downing:StableAfter", new[] { defaults.StableAfter, pause }.Max()),
+            ("Downing:SilentAfter", new[] { defaults.SilentAfter, 2 * pause }.Max()),
             ("Node:Link", null),
             ("Node:Mode", null),
         ];
@@ -171,7 +184,7 @@ internal sealed class Lobster(Imported imported)
             var link = node.Host.Contains(':', StringComparison.Ordinal)
                 ? $"[{node.Host.Trim('[', ']')}]:{node.Port}"
                 : $"{node.Host}:{node.Port}";
-            imported.Hosts.Add(
+            result.Hosts.Add(
                 new ImportedHost(
                     node.Name,
                     node.Host,
@@ -185,10 +198,11 @@ internal sealed class Lobster(Imported imported)
                     Called = node.Key.Values[0],
                 }
             );
-            imported.Add(node.Key, why, [.. became, .. Node.Described(node.Key.Values[0])]);
+            result.Add(node.Key, explanation, [.. settings, .. Node.DescriptionSetting(node.Key.Values[0])]);
         }
     }
 
+    /// <summary>The arguments of one <c>addNode</c> call.</summary>
     private sealed record Node(
         ForeignKey Key,
         string Name,
@@ -200,35 +214,41 @@ internal sealed class Lobster(Imported imported)
         bool IsMaster
     )
     {
-        public static Node Of(ForeignKey key)
+        public static Node Parse(ForeignKey key)
         {
-            const string Form =
-                "give name, host, retries, timeout, heartbeat interval, failover port, MASTER or SLAVE, and message port";
+            const string Usage =
+                "give name, host, retries, timeout, heartbeat interval, failover port, MASTER or SLAVE, "
+                + "and message port";
             if (key.Labels.All(label => label.Length > 0))
                 key = key with
                 {
-                    Values = [.. key.Values.Index().OrderBy(v => PlaceOf(key.Labels[v.Index])).Select(v => v.Item)],
+                    Values =
+                    [
+                        .. key.Values.Index().OrderBy(v => ArgumentIndex(key.Labels[v.Index])).Select(v => v.Item),
+                    ],
                 };
-            var rest = key.Values.Skip(2).ToLookup(value => value.ToUpperInvariant() is "MASTER" or "SLAVE");
-            var numbers = rest[false].ToList();
+            var byIsRole = key.Values.Skip(2).ToLookup(value => value.ToUpperInvariant() is "MASTER" or "SLAVE");
+            var numbers = byIsRole[false].ToList();
             if (
                 key.Values is not [var name, var host, ..]
                 || numbers.Count is not (0 or 4 or 5)
-                || rest[true].Count() > 1
+                || byIsRole[true].Count() > 1
             )
-                throw key.Fault($"is '{key.Value}'; {Form}");
-            if (!PlainName.Is(Plain(name)))
+                throw key.Fault($"is '{key.Value}'; {Usage}");
+            if (!PlainName.Is(ToNodeName(name)))
                 throw key.Fault($"has the name '{name}'; {PlainName.Mend}");
             if (Uri.CheckHostName(host) == UriHostNameType.Unknown)
                 throw key.Fault($"has the host '{host}'; give a name or an address");
+
+            // The numbers are the retries, the timeout and heartbeat interval in milliseconds, and the failover port.
             var given =
                 numbers.Count == 0
                     ? [3, 300, 100, 2320]
                     : numbers.ConvertAll(number => key.Number(number, ushort.MaxValue));
-            var isMaster = rest[true].Any(role => role.Equals("MASTER", StringComparison.OrdinalIgnoreCase));
+            var isMaster = byIsRole[true].Any(role => role.Equals("MASTER", StringComparison.OrdinalIgnoreCase));
             return new(
                 key,
-                Plain(name),
+                ToNodeName(name),
                 host,
                 given[0],
                 TimeSpan.FromMilliseconds(given[1]),
@@ -239,10 +259,10 @@ internal sealed class Lobster(Imported imported)
         }
 
         /// <summary>
-        /// Lobster lets names have spaces and any letters. Stored rows and settings go by this form, so it never changes for a name that has
-        /// one.
+        /// Converts a Lobster name, which may have spaces and any letters, into a valid node name. Stored rows and
+        /// settings use the result, so it must never change for a name that already has a valid result.
         /// </summary>
-        public static string Plain(string name)
+        public static string ToNodeName(string name)
         {
             var plain = string.Concat(name.Select(c => c == ' ' || !char.IsAscii(c) ? '_' : c));
             return plain is ['_', ..] && !char.IsAscii(name[0])
@@ -250,12 +270,17 @@ internal sealed class Lobster(Imported imported)
                 : plain;
         }
 
-        /// <summary>Shows a node under its own name, where that is not its plain one.</summary>
-        public static IEnumerable<(string, object?)> Described(string name) =>
-            Plain(name) == name ? [] : [($"Descriptions:{Plain(name)}", name)];
+        /// <summary>
+        /// Returns the setting that displays a node under its original name, if that differs from its node name.
+        /// </summary>
+        public static IEnumerable<(string, object?)> DescriptionSetting(string name) =>
+            ToNodeName(name) == name ? [] : [($"Descriptions:{ToNodeName(name)}", name)];
 
-        /// <summary>Where a value with a name belongs among the arguments: "hostName" is the host, "messagePort" the last.</summary>
-        private static int PlaceOf(string label) =>
+        /// <summary>
+        /// Returns the position of a named value among the arguments. For example, "hostName" is the host and
+        /// "messagePort" is the last argument.
+        /// </summary>
+        private static int ArgumentIndex(string label) =>
             Array.FindLastIndex(
                 ["name", "host|address", "retr", "timeout", "interval|heartbeat$", "port", "role", "message"],
                 word => Regex.IsMatch(label, word, RegexOptions.IgnoreCase)

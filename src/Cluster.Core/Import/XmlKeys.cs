@@ -4,12 +4,16 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
-/// <summary>Lobster's form: <c>Set</c> with a value and <c>Call</c> with arguments, each with a name.</summary>
+/// <summary>
+/// Parses Lobster's XML format, whose entries are named <c>Set</c> elements with a value and named <c>Call</c> elements
+/// with arguments.
+/// </summary>
 internal static class XmlKeys
 {
-    private const int DepthMax = 32;
+    private const int MaxDepth = 32;
 
-    private static readonly XmlReaderSettings Closed = new()
+    /// <summary>Reader settings that ignore DTDs and never load external resources.</summary>
+    private static readonly XmlReaderSettings ReaderSettings = new()
     {
         DtdProcessing = DtdProcessing.Ignore,
         XmlResolver = null,
@@ -17,39 +21,40 @@ internal static class XmlKeys
 
     public static List<ForeignKey> Of(ForeignFile file)
     {
-        var text = file.Text.TrimStart(); // Nothing may stand before a declaration.
-        var skipped = file.Text.AsSpan(0, file.Text.Length - text.Length).Count('\n');
+        var text = file.Text.TrimStart(); // XML allows nothing before its declaration.
+        var skippedLines = file.Text.AsSpan(0, file.Text.Length - text.Length).Count('\n');
         try
         {
-            using (var depths = XmlReader.Create(new StringReader(text), Closed))
+            using (var depthCheck = XmlReader.Create(new StringReader(text), ReaderSettings))
             {
-                while (depths.Read())
-                    if (depths is IXmlLineInfo at && depths.Depth > DepthMax)
+                while (depthCheck.Read())
+                    if (depthCheck is IXmlLineInfo at && depthCheck.Depth > MaxDepth)
                         throw file.Fault(
-                            at.LineNumber + skipped,
+                            at.LineNumber + skippedLines,
                             at.LinePosition,
-                            $"more than {DepthMax} elements lie in each other."
+                            $"more than {MaxDepth} elements are nested in each other."
                         );
             }
-            using var reader = XmlReader.Create(new StringReader(text), Closed);
-            return [.. Below(XDocument.Load(reader, LoadOptions.SetLineInfo).Root!).Select(Key)];
+            using var reader = XmlReader.Create(new StringReader(text), ReaderSettings);
+            return [.. FindEntries(XDocument.Load(reader, LoadOptions.SetLineInfo).Root!).Select(ToEntry)];
         }
-        catch (XmlException broken)
+        catch (XmlException cause)
         {
             throw file.Fault(
-                Math.Max(1, broken.LineNumber + skipped),
-                Math.Max(1, broken.LinePosition),
-                broken.Message.Split(" Line ")[0]
+                Math.Max(1, cause.LineNumber + skippedLines),
+                Math.Max(1, cause.LinePosition),
+                cause.Message.Split(" Line ")[0]
             );
         }
 
-        ForeignKey Key(XElement entry)
+        ForeignKey ToEntry(XElement entry)
         {
-            var (values, at) = (entry.DescendantsAndSelf().Where(e => !e.HasElements).ToList(), (IXmlLineInfo)entry);
+            var values = entry.DescendantsAndSelf().Where(e => !e.HasElements).ToList();
+            var at = (IXmlLineInfo)entry;
             return new(
                 NameOf(entry)!,
                 values.ConvertAll(e => Attribute(e, "default") ?? e.Value.Trim()),
-                file.Place(at.LineNumber + skipped, at.LinePosition)
+                file.Place(at.LineNumber + skippedLines, at.LinePosition)
             )
             {
                 Labels = values.ConvertAll(e => Attribute(e, "name") ?? ""),
@@ -58,8 +63,11 @@ internal static class XmlKeys
         }
     }
 
-    /// <summary>An entry that only wraps others stands for those; what a node is made of belongs to it.</summary>
-    private static IEnumerable<XElement> Below(XElement parent) =>
+    /// <summary>
+    /// Returns the entries below an element. An entry that only wraps other entries is replaced by them, except for
+    /// <c>addNode</c>, whose inner entries are its arguments.
+    /// </summary>
+    private static IEnumerable<XElement> FindEntries(XElement parent) =>
         parent
             .Elements()
             .SelectMany(child =>
@@ -69,7 +77,7 @@ internal static class XmlKeys
                     || !child.Descendants().Any(inner => NameOf(inner) is not null)
                 )
                     ? [child]
-                    : Below(child)
+                    : FindEntries(child)
             );
 
     private static string? NameOf(XElement element) =>

@@ -2,29 +2,32 @@ using Quartz;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>The times of a cron expression.</summary>
+/// <summary>Computes the times that a Quartz cron expression describes in a time zone.</summary>
 internal sealed class Calendar(string cron, TimeZoneInfo zone)
 {
-    private readonly CronExpression _times = new(cron, zone);
+    private readonly CronExpression _expression = new(cron, zone);
 
-    /// <summary>The value and its mend; null where it is good.</summary>
+    /// <summary>
+    /// Returns the end of an error message, with the expression and how to fix it, or null if the expression is valid
+    /// and has a time after <paramref name="now"/>.
+    /// </summary>
     public static string? Fault(string cron, DateTimeOffset now)
     {
         try
         {
-            return new Calendar(cron, TimeZoneInfo.Utc).After(now) is null ? Said("never comes") : null;
+            return new Calendar(cron, TimeZoneInfo.Utc).After(now) is null ? Describe("never comes") : null;
         }
-        catch (Exception unread) when (unread is FormatException or ArgumentException or OverflowException)
+        catch (Exception cause) when (cause is FormatException or ArgumentException or OverflowException)
         {
-            return Said("cannot be read");
+            return Describe("cannot be read");
         }
 
-        string Said(string fault) =>
-            $"'{cron}', which {fault}; give second, minute, hour, day, month and weekday, for example 0 0 3 * * ?";
+        string Describe(string problem) =>
+            $"'{cron}', which {problem}; give second, minute, hour, day, month and weekday, for example 0 0 3 * * ?";
     }
 
-    /// <summary>The first after a moment; null for none.</summary>
-    public DateTimeOffset? After(DateTimeOffset moment) => _times.GetNextValidTimeAfter(moment);
+    /// <summary>Returns the first time after a moment, or null if there is none.</summary>
+    public DateTimeOffset? After(DateTimeOffset moment) => _expression.GetNextValidTimeAfter(moment);
 
     public IEnumerable<DateTimeOffset> Between(DateTimeOffset after, DateTimeOffset upTo)
     {

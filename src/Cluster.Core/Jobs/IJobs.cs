@@ -1,31 +1,38 @@
 namespace ActorCluster.Jobs;
 
 /// <summary>
-/// Provides access to the cluster's jobs. Thread-safe. Any call may throw a <see cref="JobException"/> and can then be retried.
+/// Provides access to the cluster's jobs. Thread-safe. Any call may throw a <see cref="JobException"/> and can then be
+/// retried.
 /// </summary>
 public interface IJobs
 {
     /// <summary>Queues a job; it is on stable storage when this returns.</summary>
-    /// <param name="kind">As <c>WithJob</c> names it, on this node or another.</param>
-    /// <param name="input">65,536 characters at most.</param>
-    /// <param name="id">
-    /// An idempotency key: a retry with the same id queues nothing for as long as the job is kept. Null generates a new id.
+    /// <param name="kind">
+    /// The name under which <c>WithJob</c> registered the kind of job, on this node or another.
     /// </param>
-    /// <param name="cancel">Stops only the wait.</param>
-    /// <exception cref="ArgumentException">No node has ever had that kind, or the input cannot be kept.</exception>
+    /// <param name="input">The job's input, 65,536 characters at most.</param>
+    /// <param name="id">
+    /// An idempotency key: a retry with the same id queues nothing for as long as the job is kept. Null generates a new
+    /// id.
+    /// </param>
+    /// <param name="cancel">Stops the wait; the job may still be queued.</param>
+    /// <exception cref="ArgumentException">
+    /// No node has ever had that kind, or the input is too long or not valid text.
+    /// </exception>
     Task<Guid> SubmitAsync(string kind, string input = "", Guid? id = null, CancellationToken cancel = default);
 
     /// <summary>Returns a job, or null if it does not exist or is no longer kept.</summary>
     Task<Job?> FindAsync(Guid id, CancellationToken cancel = default);
 
     /// <summary>
-    /// Waits until a job has ended, even through a database outage. Returns null in the same cases as <see cref="FindAsync"/>.
+    /// Waits until a job has ended, even through a database outage. Returns null in the same cases as
+    /// <see cref="FindAsync"/>.
     /// </summary>
     Task<Job?> WaitAsync(Guid id, CancellationToken cancel = default);
 
     /// <summary>
-    /// Cancels a job: it is not started again, and a running attempt is notified within a second. Returns false if the job had
-    /// already ended or does not exist.
+    /// Cancels a job: it is not started again, and a running attempt is notified within a second. Returns false if the
+    /// job had already ended or does not exist.
     /// </summary>
     Task<bool> CancelAsync(Guid id, CancellationToken cancel = default);
 

@@ -3,11 +3,14 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>A job that runs here. It has an end in time, whatever the program's code does.</summary>
+/// <summary>
+/// One attempt of a job on this node. It ends within its timeout and a grace period, even if the application's code
+/// hangs.
+/// </summary>
 internal sealed class JobAttempt
 {
-    /// <summary>Whoever is told to stop gets so long to do it.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
+    /// <summary>How long a cancelled job gets to stop.</summary>
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
 
     private readonly CancellationTokenSource _stop = new();
 
@@ -26,16 +29,21 @@ internal sealed class JobAttempt
 
     public (Guid Id, int Attempt) Key => (Job.Run.Id, Job.Run.Attempt);
 
-    /// <summary>What is to be recorded; never fails.</summary>
+    /// <summary>Completes with the outcome to record. It never throws.</summary>
     public Task<JobEnd> Ended { get; }
 
-    /// <summary>The program's code, which goes on after <see cref="Ended"/> where it hangs.</summary>
+    /// <summary>
+    /// The task of the application's code. If that hangs, it keeps running after <see cref="Ended"/> has completed.
+    /// </summary>
     public Task Work { get; private set; } = Task.CompletedTask;
 
-    /// <summary>Once it has ended.</summary>
+    /// <summary>How long the attempt took. It is set when the attempt has ended.</summary>
     public TimeSpan Took { get; private set; }
 
-    public void Stop() => _ = _stop.CancelAsync(); // What it calls may take its time.
+    /// <summary>
+    /// Cancels the attempt without waiting, because the application's cancellation callbacks may be slow.
+    /// </summary>
+    public void Stop() => _ = _stop.CancelAsync();
 
     private async Task<JobEnd> RunAsync(
         JobOptions options,
@@ -44,8 +52,10 @@ internal sealed class JobAttempt
     )
     {
         using var span = Spans.OfJob("process", Job.Kind, Job.Run.Id, ActivityKind.Consumer, Job.Trace);
-        var began = clock.GetTimestamp();
-        // A thread of its own up to its first await: jobs that block the pool would stop the node's heartbeats.
+        var startedAt = clock.GetTimestamp();
+
+        // The job gets its own thread up to its first await, because jobs that block the thread pool would stop the
+        // node's heartbeats.
         var work = Task
             .Factory.StartNew(
                 () => run(Job.Run, _stop.Token),
@@ -57,32 +67,34 @@ internal sealed class JobAttempt
         Work = work;
         await Work.WaitAsync(options.Timeout, clock, _stop.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var (wasStopped, isLate) = (_stop.IsCancellationRequested, !work.IsCompleted);
-        if (isLate)
+        var wasStopped = _stop.IsCancellationRequested;
+        var isUnfinished = !work.IsCompleted;
+        if (isUnfinished)
         {
             Stop();
-            await Work.WaitAsync(Grace, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Work.WaitAsync(GracePeriod, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        Took = clock.GetElapsedTime(began);
+        Took = clock.GetElapsedTime(startedAt);
         var cause = work.Exception?.InnerException;
-        var end =
-            work.IsCompletedSuccessfully ? JobEnd.Returned(work.Result ?? "")
-            : wasStopped ? JobEnd.GivenBack
-            : isLate
-                ? JobEnd.Failed(
-                    $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).",
-                    Job.Failures,
-                    options
-                )
-            : JobEnd.Failed(
-                cause is null
-                    ? "Something that it waited for was cancelled."
-                    : $"{cause.GetType().Name}: {cause.Message}",
-                Job.Failures,
-                options
-            );
-        if (end.IsFailure)
+        JobEnd outcome;
+        if (work.IsCompletedSuccessfully)
+            outcome = JobEnd.Returned(work.Result ?? "");
+        else if (wasStopped)
+            outcome = JobEnd.GivenBack;
+        else
+            outcome = JobEnd.Failed(DescribeFailure(isUnfinished, cause, options), Job.Failures, options);
+
+        if (outcome.IsFailure)
             span?.Fail(cause?.GetType().FullName ?? "_OTHER");
-        return end;
+        return outcome;
+    }
+
+    private static string DescribeFailure(bool isUnfinished, Exception? cause, JobOptions options)
+    {
+        if (isUnfinished)
+            return $"It did not end within {options.Timeout} (Cluster:Jobs:Timeout).";
+        return cause is null
+            ? "Something that it waited for was cancelled."
+            : $"{cause.GetType().Name}: {cause.Message}";
     }
 }

@@ -5,11 +5,11 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
-/// <summary><see cref="IJobs"/> over this node.</summary>
+/// <summary>Implements <see cref="IJobs"/> with this node's database connection.</summary>
 internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan askTimeout) : IJobs
 {
-    private const int PauseFirstMs = 10,
-        PauseLastMs = 1_000;
+    private const int FirstPollMs = 10;
+    private const int MaxPollMs = 1_000;
 
     public async Task<Guid> SubmitAsync(
         string kind,
@@ -20,11 +20,11 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(input);
-        if (JobText.Fault(input) is { } fault)
-            throw new ArgumentException($"The input {fault}");
+        if (JobText.Fault(input) is { } error)
+            throw new ArgumentException($"The input {error}");
         var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input);
         using var span = Spans.OfJob("send", job.Kind, job.Id, ActivityKind.Producer);
-        await (await IntakeAsync(cancel).ConfigureAwait(false))
+        await (await WaitForIntakeAsync(cancel).ConfigureAwait(false))
             .AddAsync(job with { Trace = span?.Id ?? "" })
             .WaitAsync(cancel)
             .ConfigureAwait(false);
@@ -32,60 +32,61 @@ internal sealed class JobClient(NodeState node, Task<JobIntake> intake, TimeSpan
     }
 
     public Task<Job?> FindAsync(Guid id, CancellationToken cancel = default) =>
-        CallAsync(writes: false, ledger => ledger.FindAsync(id), cancel);
+        CallAsync(writes: false, table => table.FindAsync(id), cancel);
 
     public async Task<Job?> WaitAsync(Guid id, CancellationToken cancel = default)
     {
-        for (var pause = PauseFirstMs; ; pause = Math.Min(pause * 3 / 2, PauseLastMs))
+        for (var pause = FirstPollMs; ; pause = Math.Min(pause * 3 / 2, MaxPollMs))
         {
             try
             {
-                if (await FindAsync(id, cancel).ConfigureAwait(false) is var job and not { HasEnded: false })
+                var job = await FindAsync(id, cancel).ConfigureAwait(false);
+                if (job is null || job.HasEnded)
                     return job;
             }
             catch (JobException) when (!node.IsStopping)
             {
-                pause = PauseLastMs;
+                pause = MaxPollMs;
             }
             await Task.Delay(pause, cancel).ConfigureAwait(false);
         }
     }
 
     public Task<bool> CancelAsync(Guid id, CancellationToken cancel = default) =>
-        CallAsync(writes: true, ledger => ledger.CancelAsync(id), cancel);
+        CallAsync(writes: true, table => table.CancelAsync(id), cancel);
 
     public Task<bool> RetryAsync(Guid id, CancellationToken cancel = default) =>
-        CallAsync(writes: true, ledger => ledger.RetryAsync(id), cancel);
+        CallAsync(writes: true, table => table.RetryAsync(id), cancel);
 
-    /// <summary>A call that comes before the node is in waits as one to a room does.</summary>
-    private async Task<JobIntake> IntakeAsync(CancellationToken cancel)
+    /// <summary>Waits until this node has joined the cluster, for the same time as a call to a room would.</summary>
+    private async Task<JobIntake> WaitForIntakeAsync(CancellationToken cancel)
     {
-        if (node.Membership?.StoreFault is { } fault)
-            throw new JobException($"The database is unavailable: {fault}", false);
+        if (node.Membership?.StoreFault is { } error)
+            throw new JobException($"The database is unavailable: {error}", mayHaveTakenEffect: false);
         try
         {
             return await intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
-            throw new JobException(node.NotStarted ?? "This node is no member yet.", false);
+            throw new JobException(node.NotStarted ?? "This node is not a member yet.", mayHaveTakenEffect: false);
         }
     }
 
     private async Task<T> CallAsync<T>(bool writes, Func<JobTable, Task<T>> call, CancellationToken cancel)
     {
-        await IntakeAsync(cancel).ConfigureAwait(false);
-        var line = node.AdminLine;
+        await WaitForIntakeAsync(cancel).ConfigureAwait(false);
+        var connection = node.AdminLine;
         try
         {
-            var answer = writes
-                ? line.WriteAsync(db => call(new(line.Store, db)))
-                : line.ReadAsync(db => call(new(line.Store, db)));
-            return await answer.WaitAsync(cancel).ConfigureAwait(false);
+            var result = writes
+                ? connection.WriteAsync(db => call(new(connection.Store, db)))
+                : connection.ReadAsync(db => call(new(connection.Store, db)));
+            return await result.WaitAsync(cancel).ConfigureAwait(false);
         }
-        catch (StoreUnavailableException away)
+        catch (StoreUnavailableException cause)
         {
-            throw new JobException($"The database is unavailable: {away.Message}", writes);
+            throw new JobException($"The database is unavailable: {cause.Message}", writes);
         }
     }
 }

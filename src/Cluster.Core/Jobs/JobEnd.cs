@@ -2,30 +2,38 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>What becomes of a job after an attempt.</summary>
-/// <param name="State">Its next one.</param>
-/// <param name="Text">The result, or what ended the attempt.</param>
-/// <param name="IsFailure">It counts against <see cref="JobOptions.Attempts"/>.</param>
-/// <param name="Pause">Before the next attempt.</param>
+/// <summary>The outcome of one attempt of a job.</summary>
+/// <param name="State">The job's next state.</param>
+/// <param name="Text">The result, or the reason why the attempt ended.</param>
+/// <param name="IsFailure">Whether the attempt counts against <see cref="JobOptions.Attempts"/>.</param>
+/// <param name="Pause">The delay before the next attempt.</param>
 internal sealed record JobEnd(JobState State, string Text, bool IsFailure = false, TimeSpan Pause = default)
 {
+    /// <summary>The node has stopped the attempt. The job is queued again, and no failure is counted.</summary>
     public static readonly JobEnd GivenBack = new(JobState.Queued, "Its node gave it back.");
 
-    private const int PauseSecondsMax = 600;
+    private const int MaxPauseSeconds = 600;
 
-    /// <summary>Another attempt would do the work again, and fare no better with its result.</summary>
+    /// <summary>
+    /// Returns the outcome of an attempt that returned a result. A result that cannot be stored fails the job without a
+    /// retry, which would only repeat the work and fail in the same way.
+    /// </summary>
     public static JobEnd Returned(string result) =>
-        JobText.Fault(result) is { } fault
-            ? new(JobState.Failed, $"Its result {fault}", IsFailure: true)
+        JobText.Fault(result) is { } error
+            ? new(JobState.Failed, $"Its result {error}", IsFailure: true)
             : new(JobState.Done, result);
 
-    public static JobEnd Failed(string why, int failuresBefore, JobOptions options) =>
+    /// <summary>
+    /// Returns the outcome of a failed attempt: a retry with exponential backoff, or a failed job if no attempts are
+    /// left.
+    /// </summary>
+    public static JobEnd Failed(string reason, int failuresBefore, JobOptions options) =>
         failuresBefore + 1 >= options.Attempts
-            ? new(JobState.Failed, OneLine.Of(why), IsFailure: true)
+            ? new(JobState.Failed, OneLine.Of(reason), IsFailure: true)
             : new(
                 JobState.Queued,
-                OneLine.Of(why),
+                OneLine.Of(reason),
                 IsFailure: true,
-                TimeSpan.FromSeconds(Math.Min(Math.Pow(4, failuresBefore), PauseSecondsMax))
+                TimeSpan.FromSeconds(Math.Min(Math.Pow(4, failuresBefore), MaxPauseSeconds))
             );
 }

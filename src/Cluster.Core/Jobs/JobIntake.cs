@@ -5,107 +5,117 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>Queues what is submitted at this node; all that waits goes into one commit. Thread-safe.</summary>
-/// <param name="line">To the ledger.</param>
-/// <param name="snapshot">For the cluster's settings.</param>
-/// <param name="own">Kinds of this program, which the store may not know yet.</param>
-/// <param name="queued">Told after each commit.</param>
+/// <summary>
+/// Writes the jobs that are submitted on this node to the job table. Submissions that are waiting are batched into one
+/// transaction. Thread-safe.
+/// </summary>
+/// <param name="connection">The connection to the database.</param>
+/// <param name="snapshot">Returns the membership snapshot, which has the cluster's settings.</param>
+/// <param name="own">The kinds of jobs of this application, which the database may not know yet.</param>
+/// <param name="onQueued">Called after each commit.</param>
 internal sealed class JobIntake(
-    StoreLine line,
+    StoreLine connection,
     Func<MembershipSnapshot> snapshot,
     IEnumerable<string> own,
-    Action queued
+    Action onQueued
 )
 {
-    private const int WaitingMax = 20_000,
-        CommitMax = 256;
+    private const int MaxWaiting = 20_000;
+    private const int MaxBatchSize = 256;
 
-    private static readonly TimeSpan CountEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CountInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Channel<Wish> _wishes = Channel.CreateBounded<Wish>(WaitingMax);
+    private readonly Channel<Submission> _submissions = Channel.CreateBounded<Submission>(MaxWaiting);
     private readonly SortedSet<string> _kinds = new(own, StringComparer.Ordinal);
-    private long _queued;
+    private long _queueLength;
     private long _countedAt;
 
     /// <inheritdoc cref="IJobs.SubmitAsync" path="/exception" />
     public Task AddAsync(NewJob job)
     {
-        var wish = new Wish(job);
-        return _wishes.Writer.TryWrite(wish)
-            ? wish.Task
+        var submission = new Submission(job);
+        return _submissions.Writer.TryWrite(submission)
+            ? submission.Task
             : throw new JobException(
-                $"This node is stopping, or {WaitingMax} jobs are waiting for the database here. Submit it later.",
-                false
+                $"This node is stopping, or {MaxWaiting} jobs are waiting for the database here. Submit it later.",
+                mayHaveTakenEffect: false
             );
     }
 
     public async Task RunAsync(CancellationToken stop)
     {
-        using var over = stop.Register(() => _wishes.Writer.TryComplete());
-        while (await _wishes.Reader.WaitToReadAsync(CancellationToken.None).ConfigureAwait(false))
+        using var completeOnStop = stop.Register(() => _submissions.Writer.TryComplete());
+        while (await _submissions.Reader.WaitToReadAsync(CancellationToken.None).ConfigureAwait(false))
         {
-            await Task.Yield(); // As the worker does.
-            var some = Next(CommitMax);
+            // A loop that always has work must not keep its thread from the node's heartbeats.
+            await Task.Yield();
+            var batch = TakeBatch(MaxBatchSize);
             try
             {
-                await line.TransactAsync(db => WriteAsync(db, some)).ConfigureAwait(false);
-                some.ForEach(wish => wish.TrySetResult());
-                queued();
+                await connection.TransactAsync(db => WriteAsync(db, batch)).ConfigureAwait(false);
+                batch.ForEach(submission => submission.TrySetResult());
+                onQueued();
             }
             catch (Exception cause)
             {
-                // Those behind would each wait for their own time-out.
-                foreach (var wish in some.Concat(Next(WaitingMax)))
-                    wish.TrySetException(new JobException($"The database is unavailable: {cause.Message}", true));
+                // Fail the waiting submissions too, or each batch would wait for its own timeout.
+                foreach (var submission in batch.Concat(TakeBatch(MaxWaiting)))
+                    submission.TrySetException(new JobException($"The database is unavailable: {cause.Message}", true));
             }
         }
     }
 
-    private List<Wish> Next(int most)
+    private List<Submission> TakeBatch(int limit)
     {
-        var some = new List<Wish>();
-        while (some.Count < most && _wishes.Reader.TryRead(out var wish))
-            some.Add(wish);
-        return some;
+        var batch = new List<Submission>();
+        while (batch.Count < limit && _submissions.Reader.TryRead(out var submission))
+            batch.Add(submission);
+        return batch;
     }
 
-    private async Task WriteAsync(StoreSession db, List<Wish> some)
+    private async Task WriteAsync(StoreSession db, List<Submission> batch)
     {
-        var (ledger, most) = (new JobTable(line.Store, db), snapshot().Live.Options.Jobs.QueueMax);
-        if (!some.TrueForAll(wish => _kinds.Contains(wish.Job.Kind)))
-            _kinds.UnionWith(
-                (await new JobKindTable(line.Store, db).ReadAsync(snapshot()).ConfigureAwait(false)).Select(kind =>
-                    kind.Name
-                )
-            );
-        // Nobody is refused by an estimate.
-        if (Stopwatch.GetElapsedTime(_countedAt) >= CountEvery || (_queued <= most && _queued + some.Count > most))
-            (_queued, _countedAt) = (
-                await ledger.CountAsync(JobState.Queued).ConfigureAwait(false),
-                Stopwatch.GetTimestamp()
-            );
-        foreach (var wish in some)
+        var table = new JobTable(connection.Store, db);
+        var limit = snapshot().Live.Options.Jobs.QueueMax;
+        if (!batch.TrueForAll(submission => _kinds.Contains(submission.Job.Kind)))
         {
-            if (!_kinds.Contains(wish.Job.Kind))
-                wish.SetException(
+            var storedKinds = await new JobKindTable(connection.Store, db).ReadAsync(snapshot()).ConfigureAwait(false);
+            _kinds.UnionWith(storedKinds.Select(kind => kind.Name));
+        }
+
+        // Between counts, the queue length is an estimate. Count again before the estimate would reject a job.
+        var wouldReachLimit = _queueLength <= limit && _queueLength + batch.Count > limit;
+        if (Stopwatch.GetElapsedTime(_countedAt) >= CountInterval || wouldReachLimit)
+        {
+            _queueLength = await table.CountAsync(JobState.Queued).ConfigureAwait(false);
+            _countedAt = Stopwatch.GetTimestamp();
+        }
+
+        foreach (var submission in batch)
+        {
+            if (!_kinds.Contains(submission.Job.Kind))
+                submission.SetException(
                     new ArgumentException(
-                        $"No node has jobs of the kind '{wish.Job.Kind}'; there are {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
+                        $"No node has jobs of the kind '{submission.Job.Kind}'; "
+                            + $"there are {string.Join(", ", _kinds.DefaultIfEmpty("none"))}."
                     )
                 );
-            else if (++_queued > most && await ledger.FindAsync(wish.Job.Id).ConfigureAwait(false) is null)
-                wish.SetException(
+            else if (++_queueLength > limit && await table.FindAsync(submission.Job.Id).ConfigureAwait(false) is null)
+                submission.SetException(
                     new JobException(
-                        $"{most} jobs wait, as many as may (Cluster:Jobs:QueueMax). Submit it later.",
-                        false
+                        $"{limit} jobs are queued, which is the limit (Cluster:Jobs:QueueMax). Submit it later.",
+                        mayHaveTakenEffect: false
                     )
                 );
         }
-        await ledger
-            .AddAsync(some.Where(wish => !wish.Task.IsCompleted).Select(wish => wish.Job))
+        await table
+            .AddAsync(batch.Where(submission => !submission.Task.IsCompleted).Select(submission => submission.Job))
             .ConfigureAwait(false);
     }
 
-    private sealed class Wish(NewJob job) : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
+    /// <summary>A submitted job, whose task completes when the job is stored or rejected.</summary>
+    private sealed class Submission(NewJob job)
+        : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public NewJob Job { get; } = job;
     }

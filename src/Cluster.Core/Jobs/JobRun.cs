@@ -1,11 +1,13 @@
 namespace ActorCluster.Jobs;
 
 /// <summary>One attempt of a job.</summary>
-/// <param name="id">The same in each attempt.</param>
-/// <param name="input">As it was submitted.</param>
+/// <param name="id">The job's id, which is the same in each attempt.</param>
+/// <param name="input">The input with which the job was submitted.</param>
 public sealed class JobRun(Guid id, string input)
 {
-    /// <summary>The job's id, which is the same in each attempt. Use it as an idempotency key for external effects.</summary>
+    /// <summary>
+    /// The job's id, which is the same in each attempt. Use it as an idempotency key for external effects.
+    /// </summary>
     public Guid Id { get; } = id;
 
     /// <summary>The input with which the job was submitted.</summary>
@@ -14,7 +16,7 @@ public sealed class JobRun(Guid id, string input)
     /// <summary>The number of this attempt, starting at 1.</summary>
     public int Attempt { get; init; } = 1;
 
-    /// <summary>The time of its schedule that it stands for, or when it was submitted.</summary>
+    /// <summary>The scheduled time that the job stands for, or the time it was submitted.</summary>
     public DateTimeOffset DueAt { get; init; }
 
     /// <summary>The job's progress, 0 to 1. Other nodes see it within a second.</summary>

@@ -6,22 +6,28 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>The controller's part of jobs: it queues what is due by the store's clock, and lets go of old ones.</summary>
-/// <remarks>A schedule's row moves on in the transaction that queues its jobs, and only from where it was read: two controllers would do no harm.</remarks>
+/// <summary>
+/// Runs on the controller's node. It queues the scheduled jobs that are due by the database's clock, and deletes old
+/// jobs that have ended.
+/// </summary>
+/// <remarks>
+/// A schedule's row is advanced by compare-and-set in the transaction that queues its jobs, so two controllers at the
+/// same time would do no harm.
+/// </remarks>
 internal sealed class JobScheduler(
-    StoreLine line,
+    StoreLine connection,
     IReadOnlyDictionary<string, ScheduleOptions> schedules,
     Func<JobOptions> options,
     TimeProvider clock
 )
 {
-    private const int TurnMax = 2_000,
-        TrimMax = 5_000;
+    private const int MaxJobsPerStep = 2_000;
+    private const int MaxDeletionsPerStep = 5_000;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan TrimEvery = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan TrimInterval = TimeSpan.FromSeconds(10);
 
-    private readonly string _table = line.Store.Table(JobSchema.Schedules);
+    private readonly string _table = connection.Store.Table(JobSchema.Schedules);
     private readonly List<Schedule> _schedules =
     [
         .. schedules.Select(s => new Schedule(
@@ -33,34 +39,39 @@ internal sealed class JobScheduler(
 
     private long _trimmedAt = clock.GetTimestamp();
 
-    /// <summary>Jobs that waited when they were counted last.</summary>
+    /// <summary>The number of queued jobs at the last count.</summary>
     public long Queued { get; private set; }
 
-    /// <summary>For the doctor.</summary>
+    /// <summary>The warnings for the diagnostics.</summary>
     public IEnumerable<string?> Warnings =>
         [
             Queued < options().QueueMax
                 ? null
-                : "The queue of jobs is full, and schedules wait. Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
+                : "The queue of jobs is full, and schedules wait. "
+                    + "Start a node for its kinds, or: actorcluster jobs cancel --kind KIND",
             .. _schedules
                 .Where(s => s.Calendar.After(clock.GetUtcNow()) is null)
                 .Select(s => $"Cluster:Schedules:{s.Name}:Cron never comes again. Correct it, or remove it."),
         ];
 
     public BackgroundTask AsTask() =>
-        new("schedules", "Scheduled jobs are not queued", LookEvery, _ => StepAsync())
+        new("schedules", "Scheduled jobs are not queued", PollInterval, _ => StepAsync())
         {
             FirstAfter = TimeSpan.Zero,
             Clock = clock,
         };
 
+    /// <summary>Queues the jobs of all schedules that are due, as far as the queue has room.</summary>
     public async Task QueueAsync()
     {
         var now = DateTimeOffset.FromUnixTimeMilliseconds(
-            await line.ReadAsync(db => db.CountAsync($"SELECT {line.Store.Sql.NowMs}")).ConfigureAwait(false)
+            await connection
+                .ReadAsync(db => db.CountAsync($"SELECT {connection.Store.Sql.NowMs}"))
+                .ConfigureAwait(false)
         );
         var rows = (
-            await line.ReadAsync(db =>
+            await connection
+                .ReadAsync(db =>
                     db.ReadAsync(
                         row =>
                             (
@@ -72,43 +83,53 @@ internal sealed class JobScheduler(
                 )
                 .ConfigureAwait(false)
         ).ToDictionary();
-        var open = _schedules
-            .Where(s => !rows.TryGetValue(s.Key, out var upTo) || (s.Given.Enabled && s.Calendar.After(upTo) <= now))
+        var pending = _schedules
+            .Where(s => !rows.TryGetValue(s.Key, out var upTo) || (s.Settings.Enabled && s.Calendar.After(upTo) <= now))
             .OrderBy(s => rows.GetValueOrDefault(s.Key))
             .ToList();
-        if (open.Count == 0)
+        if (pending.Count == 0)
             return;
-        await line.TransactAsync(async db =>
+        await connection
+            .TransactAsync(async db =>
             {
-                var room = (int)
-                    Math.Min(
-                        TurnMax,
-                        options().QueueMax
-                            - await new JobTable(line.Store, db).CountAsync(JobState.Queued).ConfigureAwait(false)
-                    );
-                foreach (var schedule in open)
+                var queueMax = options().QueueMax;
+                var queueLength = await new JobTable(connection.Store, db)
+                    .CountAsync(JobState.Queued)
+                    .ConfigureAwait(false);
+                var capacity = (int)Math.Min(MaxJobsPerStep, queueMax - queueLength);
+                foreach (var schedule in pending)
                 {
                     if (!rows.TryGetValue(schedule.Key, out var upTo))
-                        await BeginAsync(db, schedule, now).ConfigureAwait(false);
-                    else if (room > 0)
-                        room -= await MoveOnAsync(db, schedule, upTo, now, room).ConfigureAwait(false);
+                        await StartScheduleAsync(db, schedule, now).ConfigureAwait(false);
+                    else if (capacity > 0)
+                        capacity -= await QueueDueJobsAsync(db, schedule, upTo, now, capacity).ConfigureAwait(false);
                 }
             })
             .ConfigureAwait(false);
     }
 
-    /// <returns>False: there is more to let go of.</returns>
+    /// <summary>Counts the queued jobs, and deletes a batch of the ended jobs that exceed the number to keep.</summary>
+    /// <returns>False if there may be more to delete.</returns>
     public async Task<bool> TrimAsync()
     {
-        var (keep, isDone) = (options().Keep, true);
-        Queued = await line.ReadAsync(db => new JobTable(line.Store, db).CountAsync(JobState.Queued))
+        var keep = options().Keep;
+        var isDone = true;
+        Queued = await connection
+            .ReadAsync(db => new JobTable(connection.Store, db).CountAsync(JobState.Queued))
             .ConfigureAwait(false);
         foreach (var state in (JobState[])[JobState.Done, JobState.Failed, JobState.Cancelled])
         {
-            if (await line.ReadAsync(db => new JobTable(line.Store, db).CountAsync(state)).ConfigureAwait(false) > keep)
+            if (
+                await connection
+                    .ReadAsync(db => new JobTable(connection.Store, db).CountAsync(state))
+                    .ConfigureAwait(false) > keep
+            )
                 isDone &=
-                    await line.WriteAsync(db => new JobTable(line.Store, db).TrimAsync(state, keep, TrimMax))
-                        .ConfigureAwait(false) < TrimMax;
+                    await connection
+                        .WriteAsync(db =>
+                            new JobTable(connection.Store, db).TrimAsync(state, keep, MaxDeletionsPerStep)
+                        )
+                        .ConfigureAwait(false) < MaxDeletionsPerStep;
         }
         return isDone;
     }
@@ -117,34 +138,36 @@ internal sealed class JobScheduler(
     {
         if (_schedules.Count > 0)
             await QueueAsync().ConfigureAwait(false);
-        if (clock.GetElapsedTime(_trimmedAt) >= TrimEvery && await TrimAsync().ConfigureAwait(false))
+        if (clock.GetElapsedTime(_trimmedAt) >= TrimInterval && await TrimAsync().ConfigureAwait(false))
             _trimmedAt = clock.GetTimestamp();
         return NextStep.AfterPeriod;
     }
 
-    /// <summary>One that is new, or has other times than before, owes nothing for the past.</summary>
-    private Task<int> BeginAsync(StoreSession db, Schedule schedule, DateTimeOffset now) =>
+    /// <summary>Starts a new or changed schedule at the current time, so that no past times are caught up.</summary>
+    private Task<int> StartScheduleAsync(StoreSession db, Schedule schedule, DateTimeOffset now) =>
         db.RunAsync(
             $"""
             INSERT INTO {_table} AS known VALUES(@name, @calendar, @now)
-            ON CONFLICT (name) DO UPDATE SET calendar = excluded.calendar, up_to = excluded.up_to WHERE known.calendar <> excluded.calendar
+            ON CONFLICT (name) DO UPDATE SET calendar = excluded.calendar, up_to = excluded.up_to
+            WHERE known.calendar <> excluded.calendar
             """,
             ("name", schedule.Name),
             ("calendar", schedule.Key.Calendar),
             ("now", now.ToUnixTimeMilliseconds())
         );
 
-    private async Task<int> MoveOnAsync(
+    /// <summary>Queues a schedule's due jobs, and advances its row. Returns the number of jobs.</summary>
+    private async Task<int> QueueDueJobsAsync(
         StoreSession db,
         Schedule schedule,
         DateTimeOffset upTo,
         DateTimeOffset now,
-        int most
+        int limit
     )
     {
-        var (name, (_, given, calendar)) = (schedule.Name, schedule);
-        var from = upTo > now - given.CatchUp ? upTo : now - given.CatchUp;
-        var due = calendar.Between(from, now).Take(most).ToList();
+        var (name, settings, calendar) = schedule;
+        var from = upTo > now - settings.CatchUp ? upTo : now - settings.CatchUp;
+        var due = calendar.Between(from, now).Take(limit).ToList();
         if (
             await db.RunAsync(
                     $"UPDATE {_table} SET up_to = @to WHERE name = @name AND up_to = @before",
@@ -155,27 +178,30 @@ internal sealed class JobScheduler(
                 .ConfigureAwait(false) == 0
         )
             return 0;
-        await new JobTable(line.Store, db)
+        await new JobTable(connection.Store, db)
             .AddAsync(
-                due.Select(at => new NewJob(IdOf(name, at), given.Job.ToLowerInvariant(), given.Input, DueAt: at))
+                due.Select(at => new NewJob(IdOf(name, at), settings.Job.ToLowerInvariant(), settings.Input, DueAt: at))
             )
             .ConfigureAwait(false);
         if (calendar.After(upTo) is { } missed && missed <= from)
         {
             var text = $"Times of {name} from {missed:u} to {from:u} are passed over: they are older than its CatchUp.";
-            await new EventTable(line.Store, db)
+            await new EventTable(connection.Store, db)
                 .AddAsync(new ClusterEvent($"missed-{name}-{now:yyyyMMdd}", ClusterEvent.Schedule, "", text))
                 .ConfigureAwait(false);
         }
         return due.Count;
     }
 
-    /// <summary>The same after a restore, which queues again what the backup lacks.</summary>
+    /// <summary>
+    /// Derives a job's id from its schedule and time. After a restore, the jobs that the backup lacks are therefore
+    /// queued again with the same ids.
+    /// </summary>
     private static Guid IdOf(string name, DateTimeOffset due) =>
         new(SHA256.HashData(Encoding.UTF8.GetBytes($"{name}\n{due.ToUnixTimeSeconds()}")).AsSpan(0, 16));
 
-    private sealed record Schedule(string Name, ScheduleOptions Given, Calendar Calendar)
+    private sealed record Schedule(string Name, ScheduleOptions Settings, Calendar Calendar)
     {
-        public (string Name, string Calendar) Key => (Name, Given.Enabled ? $"{Given.Cron} {Given.Zone}" : "");
+        public (string Name, string Calendar) Key => (Name, Settings.Enabled ? $"{Settings.Cron} {Settings.Zone}" : "");
     }
 }

@@ -1,18 +1,24 @@
 namespace ActorCluster.Jobs;
 
-/// <summary>A kind of job as a node sees it.</summary>
-/// <param name="Name">Of the kind.</param>
-/// <param name="MeanMs">Its average run time; 0 before the first.</param>
-/// <param name="Takers">Members that have it, and take jobs.</param>
+/// <summary>A kind of job, with the nodes that can run it.</summary>
+/// <param name="Name">The kind's name.</param>
+/// <param name="MeanMs">The average duration in milliseconds, or 0 before the first run.</param>
+/// <param name="Takers">The incarnation ids of the members that have this kind and accept jobs.</param>
 internal sealed record JobKind(string Name, double MeanMs, IReadOnlyCollection<long> Takers);
 
-/// <summary>Which jobs a node takes. Nobody hands them out: each asks the ledger, so work goes on while the controller moves.</summary>
-/// <param name="Options">The cluster's.</param>
-/// <param name="Controller">The incarnation that runs the controller; 0 for none.</param>
-/// <param name="OnController">Jobs that run there.</param>
+/// <summary>
+/// Decides how many jobs a node takes. Jobs are not assigned by the controller: each node takes them from the job
+/// table, so work continues while the controller moves.
+/// </summary>
+/// <param name="Options">The cluster's job settings.</param>
+/// <param name="Controller">The incarnation that runs the controller, or 0 for none.</param>
+/// <param name="OnController">The number of jobs that are running on the controller's node.</param>
 internal sealed record JobShare(JobOptions Options, long Controller, int OnController)
 {
-    /// <summary>An incarnation takes jobs of this kind while it runs fewer than this many of all kinds.</summary>
+    /// <summary>
+    /// Returns an incarnation's limit for a kind. It takes jobs of this kind while it runs fewer jobs of all kinds than
+    /// the limit.
+    /// </summary>
     public int Of(long incarnationId, JobKind kind)
     {
         if (Options.AtOnce == 0 || !kind.Takers.Contains(incarnationId))
@@ -20,9 +26,9 @@ internal sealed record JobShare(JobOptions Options, long Controller, int OnContr
         if (!Options.EnableLoadbalance)
             return incarnationId == Controller ? Options.AtOnce : 0;
         var isShort = Options.ControllerThreshold == 0 || kind.MeanMs < Options.ControllerThreshold;
-        var staying = isShort && kind.Takers.Contains(Controller) ? Options.ControllerRequestSize : 0;
+        var reservedForController = isShort && kind.Takers.Contains(Controller) ? Options.ControllerRequestSize : 0;
         if (incarnationId != Controller)
-            return OnController < staying ? 0 : Options.AtOnce;
-        return kind.Takers.Count == 1 ? Math.Max(Options.ControllerRequestSize, Options.AtOnce) : staying;
+            return OnController < reservedForController ? 0 : Options.AtOnce;
+        return kind.Takers.Count == 1 ? Math.Max(Options.ControllerRequestSize, Options.AtOnce) : reservedForController;
     }
 }

@@ -4,39 +4,52 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>A job that is to be queued; without a due time it is due now.</summary>
+/// <summary>A job that is to be queued. Without a due time, it is due immediately.</summary>
 internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace = "", DateTimeOffset? DueAt = null);
 
-/// <summary>A job that an incarnation has taken.</summary>
+/// <summary>A job that a node has taken from the queue in order to run it.</summary>
 internal sealed record TakenJob(string Kind, JobRun Run, int Failures, string Trace);
 
-/// <summary>An attempt that runs, by the ledger's word.</summary>
+/// <summary>An attempt that is running according to the job table.</summary>
 internal sealed record HeldJob(Guid Id, int Attempt, long IncarnationId, bool IsMember, double Progress);
 
 /// <summary>
-/// The rows of jobs. Only the incarnation and attempt that a row names can end it, so a job is recorded as done once.
+/// Reads and writes the job table. Only the incarnation and attempt that a row names can end the job, so a job is
+/// recorded as done only once.
 /// </summary>
 internal sealed class JobTable(StoreAddress store, StoreSession db)
 {
-    /// <summary>A job that so many nodes have died with is taken for the cause.</summary>
+    /// <summary>A job whose node was lost this many times is assumed to be the cause, and fails.</summary>
     public const int LossesMax = 10;
 
-    private const int LotMsMax = 60_000;
+    private const int MaxRandomDelayMs = 60_000;
     private const string Columns = "id, kind, state, node, attempt, progress, due, since";
-    private const string OfAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'"; // Not by the index of states.
+
+    /// <summary>
+    /// The SQL condition for one running attempt. The concatenation keeps the database from using the index on
+    /// <c>state</c>.
+    /// </summary>
+    private const string IsAttempt = "id = @id AND attempt = @attempt AND life = @life AND state || '' = 'Running'";
 
     private readonly string _jobs = store.Table(JobSchema.Jobs);
     private readonly string _members = $"(SELECT id FROM {store.Table("ac_life")} WHERE state = 'In')";
 
-    private string Due =>
-        $"FROM {_jobs} WHERE state = 'Queued' AND since <= {store.Sql.NowMs} AND {store.Sql.Among("kind", "kinds")} ORDER BY since";
+    private string FromDueJobs =>
+        $"""
+            FROM {_jobs}
+            WHERE state = 'Queued' AND since <= {store.Sql.NowMs} AND {store.Sql.Among("kind", "kinds")}
+            ORDER BY since
+            """;
 
     public Task AddAsync(IEnumerable<NewJob> jobs) =>
         db.RunAllAsync(
             jobs.Select(job => new StoreStatement(
                 $"""
                 INSERT INTO {_jobs}(id, kind, state, since, due, trace, input)
-                VALUES(@id, @kind, 'Queued', {store.Sql.NowMs}, coalesce(nullif(@due, 0), {store.Sql.NowMs}), @trace, @input) ON CONFLICT DO NOTHING
+                VALUES(
+                    @id, @kind, 'Queued', {store.Sql.NowMs}, coalesce(nullif(@due, 0), {store.Sql.NowMs}),
+                    @trace, @input)
+                ON CONFLICT DO NOTHING
                 """,
                 ("id", $"{job.Id}"),
                 ("kind", job.Kind),
@@ -46,20 +59,24 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ))
         );
 
-    /// <summary>Any job waits or runs.</summary>
+    /// <summary>
+    /// Returns whether any job is queued or running. The names of all other states sort before 'Queued'.
+    /// </summary>
     public async Task<bool> IsAnyOpenAsync() =>
         (
             await db.ReadAsync(_ => true, $"SELECT 1 FROM {_jobs} WHERE state >= 'Queued' ORDER BY state LIMIT 1")
                 .ConfigureAwait(false)
-        ).Count > 0; // The others sort before these.
+        ).Count > 0;
 
     public async Task<bool> IsAnyDueAsync(IEnumerable<string> kinds) =>
         (
-            await db.ReadAsync(_ => true, $"SELECT 1 {Due} LIMIT 1", ("kinds", store.Sql.List(kinds)))
+            await db.ReadAsync(_ => true, $"SELECT 1 {FromDueJobs} LIMIT 1", ("kinds", store.Sql.List(kinds)))
                 .ConfigureAwait(false)
         ).Count > 0;
 
-    /// <summary>Takes the oldest jobs that are due; none for an incarnation that is down.</summary>
+    /// <summary>
+    /// Takes the oldest due jobs for an incarnation. An incarnation that is no longer a member gets none.
+    /// </summary>
     public Task<List<TakenJob>> TakeAsync(Incarnation incarnation, IEnumerable<string> kinds, int most) =>
         db.ReadAsync(
             row => new TakenJob(
@@ -67,16 +84,17 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
                 new JobRun(Guid.Parse(row.GetString(0)), row.GetString(2))
                 {
                     Attempt = row.GetInt32(3),
-                    DueAt = At(row, 4),
+                    DueAt = ReadTime(row, 4),
                 },
                 row.GetInt32(5),
                 row.GetString(6)
             ),
             $"""
-            UPDATE {_jobs} SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node, attempt = attempt + 1, progress = 0
-            WHERE {Free(
-                $"SELECT id {Due} LIMIT {most}"
-            )} AND @life IN {_members} RETURNING id, kind, input, attempt, due, failures, trace
+            UPDATE {_jobs}
+            SET state = 'Running', since = {store.Sql.NowMs}, life = @life, node = @node,
+                attempt = attempt + 1, progress = 0
+            WHERE {Unlocked($"SELECT id {FromDueJobs} LIMIT {most}")} AND @life IN {_members}
+            RETURNING id, kind, input, attempt, due, failures, trace
             """,
             ("life", incarnation.Id),
             ("node", incarnation.Name),
@@ -86,7 +104,12 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public Task EndAsync(long incarnationId, IEnumerable<(Guid Id, int Attempt, JobEnd End)> ended) =>
         db.RunAllAsync(
             ended.Select(job => new StoreStatement(
-                $"UPDATE {_jobs} SET state = @state, since = {Since(job.End)}, said = @said, failures = failures + @failed, progress = @progress WHERE {OfAttempt}",
+                $"""
+                UPDATE {_jobs}
+                SET state = @state, since = {NextSince(job.End)}, said = @said, failures = failures + @failed,
+                    progress = @progress
+                WHERE {IsAttempt}
+                """,
                 ("state", $"{job.End.State}"),
                 ("said", job.End.Text),
                 ("failed", job.End.IsFailure ? 1 : 0),
@@ -100,7 +123,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public Task NoteProgressAsync(long incarnationId, IEnumerable<JobRun> runs) =>
         db.RunAllAsync(
             runs.Select(run => new StoreStatement(
-                $"UPDATE {_jobs} SET progress = @progress WHERE {OfAttempt}",
+                $"UPDATE {_jobs} SET progress = @progress WHERE {IsAttempt}",
                 ("progress", run.Progress),
                 ("id", $"{run.Id}"),
                 ("attempt", run.Attempt),
@@ -108,6 +131,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ))
         );
 
+    /// <summary>Reads the running attempts of all nodes.</summary>
     public Task<List<HeldJob>> HeldAsync() =>
         db.ReadAsync(
             row => new HeldJob(
@@ -127,30 +151,41 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
     public Task<int> FreeLostAsync() =>
         db.RunAsync(
             $"""
-            UPDATE {_jobs} SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
+            UPDATE {_jobs}
+            SET losses = losses + 1, said = 'Its node was lost, ' || (losses + 1) || ' of {LossesMax} times.',
                 state = CASE WHEN losses + 1 < {LossesMax} THEN 'Queued' ELSE 'Failed' END,
-                since = CASE WHEN losses < 2 THEN due ELSE {store.Sql.NowMs} + {store.Sql.RandomBelow(LotMsMax)} END
-            WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Running' AND life NOT IN {_members}")}
+                since = CASE WHEN losses < 2 THEN due
+                    ELSE {store.Sql.NowMs} + {store.Sql.RandomBelow(MaxRandomDelayMs)} END
+            WHERE {Unlocked($"SELECT id FROM {_jobs} WHERE state = 'Running' AND life NOT IN {_members}")}
             """
         );
 
     public async Task<bool> CancelAsync(Guid id) =>
         await db.RunAsync(
-                $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs} WHERE id = @id AND state IN ('Queued', 'Running')",
+                $"""
+                UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs}
+                WHERE id = @id AND state IN ('Queued', 'Running')
+                """,
                 ("id", $"{id}")
             )
             .ConfigureAwait(false) > 0;
 
-    /// <summary>Some of those that wait; returns how many.</summary>
+    /// <summary>Cancels up to <paramref name="most"/> queued jobs of a kind, and returns their number.</summary>
     public Task<int> CancelAsync(string kind, int most) =>
         db.RunAsync(
-            $"UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs} WHERE {Free($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}",
+            $"""
+            UPDATE {_jobs} SET state = 'Cancelled', since = {store.Sql.NowMs}
+            WHERE {Unlocked($"SELECT id FROM {_jobs} WHERE state = 'Queued' AND kind = @kind LIMIT {most}")}
+            """,
             ("kind", kind)
         );
 
     public async Task<bool> RetryAsync(Guid id) =>
         await db.RunAsync(
-                $"UPDATE {_jobs} SET state = 'Queued', since = {store.Sql.NowMs}, failures = 0, losses = 0 WHERE id = @id AND state IN ('Failed', 'Cancelled')",
+                $"""
+                UPDATE {_jobs} SET state = 'Queued', since = {store.Sql.NowMs}, failures = 0, losses = 0
+                WHERE id = @id AND state IN ('Failed', 'Cancelled')
+                """,
                 ("id", $"{id}")
             )
             .ConfigureAwait(false) > 0;
@@ -161,31 +196,45 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
                 .ConfigureAwait(false)
         ).FirstOrDefault();
 
-    /// <summary>With the beginnings of their results.</summary>
+    /// <summary>Reads the newest jobs in a state. Their results and errors are truncated to 200 characters.</summary>
     public Task<List<Job>> NewestAsync(JobState state, int most) =>
         db.ReadAsync(
             Read,
-            $"SELECT {Columns}, substr(said, 1, 200) FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most}"
+            $"""
+            SELECT {Columns}, substr(said, 1, 200) FROM {_jobs}
+            WHERE state = '{state}'
+            ORDER BY since DESC LIMIT {most}
+            """
         );
 
     public Task<long> CountAsync(JobState state) =>
         db.CountAsync($"SELECT count(*) FROM {_jobs} WHERE state = '{state}'");
 
-    /// <summary>Lets go of some beyond the newest; returns how many.</summary>
+    /// <summary>
+    /// Deletes up to <paramref name="most"/> jobs in a state, beyond the newest <paramref name="keep"/>. Returns their
+    /// number.
+    /// </summary>
     public Task<int> TrimAsync(JobState state, int keep, int most) =>
         db.RunAsync(
-            $"DELETE FROM {_jobs} WHERE state || '' = '{state}' AND id IN (SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most} OFFSET {keep})"
+            $"""
+            DELETE FROM {_jobs}
+            WHERE state || '' = '{state}' AND id IN (
+                SELECT id FROM {_jobs} WHERE state = '{state}' ORDER BY since DESC LIMIT {most} OFFSET {keep})
+            """
         );
 
-    /// <summary>Of those ids, the ones that no other node is changing.</summary>
-    private string Free(string ids) => store.Sql.AmongUnlocked("id", ids);
+    /// <summary>
+    /// Returns the SQL condition that a job is among the ids of a query, and no other node is changing it.
+    /// </summary>
+    private string Unlocked(string ids) => store.Sql.AmongUnlocked("id", ids);
 
-    private string Since(JobEnd end) =>
+    private string NextSince(JobEnd end) =>
         end == JobEnd.GivenBack ? "due" : $"{store.Sql.NowMs} + {(long)end.Pause.TotalMilliseconds}";
 
     private static Job Read(DbDataReader row)
     {
-        var (state, said) = (Enum.Parse<JobState>(row.GetString(2)), row.GetString(8));
+        var state = Enum.Parse<JobState>(row.GetString(2));
+        var resultOrError = row.GetString(8);
         return new Job(
             Guid.Parse(row.GetString(0)),
             row.GetString(1),
@@ -193,13 +242,13 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             row.GetString(3),
             row.GetInt32(4),
             row.GetDouble(5),
-            At(row, 6),
-            At(row, 7),
-            state == JobState.Done ? said : "",
-            state == JobState.Done ? "" : said
+            ReadTime(row, 6),
+            ReadTime(row, 7),
+            state == JobState.Done ? resultOrError : "",
+            state == JobState.Done ? "" : resultOrError
         );
     }
 
-    private static DateTimeOffset At(DbDataReader row, int column) =>
+    private static DateTimeOffset ReadTime(DbDataReader row, int column) =>
         DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(column));
 }

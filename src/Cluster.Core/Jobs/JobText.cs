@@ -2,16 +2,25 @@ using System.Text;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>What the ledger keeps as input or result. One that the store refuses would fail all that is written with it.</summary>
+/// <summary>
+/// Validates a job's input or result. A text that the database rejects would fail everything else in the same
+/// transaction.
+/// </summary>
 internal static class JobText
 {
-    private const int LengthMax = 65_536;
+    private const int MaxLength = 65_536;
 
-    /// <summary>The rest of a sentence about it; null where it can be kept.</summary>
-    public static string? Fault(string text) =>
-        text.Length > LengthMax
-            ? $"has {text.Length} characters, and {LengthMax} are kept; put it elsewhere, and name the place."
-        : text.Contains('\0', StringComparison.Ordinal) || Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) != text
-            ? "is no text; encode bytes, for example as Base64."
-        : null;
+    /// <summary>
+    /// Returns the rest of an error sentence whose subject is the text, or null if the text can be stored.
+    /// </summary>
+    public static string? Fault(string text)
+    {
+        if (text.Length > MaxLength)
+            return $"has {text.Length} characters, and the limit is {MaxLength}; "
+                + "store it elsewhere, and pass a reference.";
+        var isStorable =
+            !text.Contains('\0', StringComparison.Ordinal)
+            && Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) == text;
+        return isStorable ? null : "is not valid text; encode bytes, for example as Base64.";
+    }
 }

@@ -7,47 +7,52 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>Runs jobs on this node. One loop: a transaction records all that has ended and takes as many as <see cref="JobShare"/> allows.</summary>
-/// <param name="membership">Of this node.</param>
-/// <param name="line">To the ledger.</param>
-/// <param name="kinds">The program's classes, by name.</param>
-/// <param name="controller">The incarnation that runs the controller; 0 for none.</param>
-/// <param name="services">The program's.</param>
-/// <param name="meters">Told of each attempt.</param>
-/// <param name="clock">The node's.</param>
+/// <summary>
+/// Runs jobs on this node. In each round of its loop, one transaction records the attempts that have ended and takes as
+/// many new jobs as <see cref="JobShare"/> allows.
+/// </summary>
+/// <param name="membership">This node's membership.</param>
+/// <param name="connection">The connection to the database.</param>
+/// <param name="kinds">The application's job classes, by the name of their kind.</param>
+/// <param name="controller">Returns the incarnation that runs the controller, or 0 for none.</param>
+/// <param name="services">The application's services, from which each attempt gets a scope.</param>
+/// <param name="meters">Records each attempt.</param>
+/// <param name="clock">The node's clock.</param>
+/// <param name="log">The logger for failed jobs.</param>
 internal sealed partial class JobWorker(
     MembershipAgent membership,
-    StoreLine line,
+    StoreLine connection,
     IReadOnlyDictionary<string, Type> kinds,
     Func<long> controller,
     IServiceProvider services,
     Meters meters,
-    TimeProvider clock
+    TimeProvider clock,
+    ILogger<JobWorker> log
 )
 {
-    /// <summary>With so many attempts that hang, the node takes no more jobs.</summary>
-    private const int HungMax = 64;
-    private const int TurnMax = 128;
+    /// <summary>While this many attempts hang, the node takes no more jobs.</summary>
+    private const int MaxHungAttempts = 64;
+    private const int MaxJobsPerRound = 128;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan SoonAfterWork = TimeSpan.FromMilliseconds(15);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PauseAfterWork = TimeSpan.FromMilliseconds(15);
 
-    private readonly ILogger _log = services.GetRequiredService<ILogger<JobWorker>>();
     private readonly List<JobAttempt> _attempts = [];
     private readonly List<Task> _hung = [];
-    private readonly Dictionary<string, (double Ms, int Count)> _took = [];
+    private readonly Dictionary<string, (double Ms, int Count)> _durations = [];
     private readonly SemaphoreSlim _wake = new(0);
     private List<JobKind> _kinds = [];
-    private int _onController;
-    private long _lookedAt;
-    private bool _isOffered;
-    private long _place;
+    private int _jobsOnController;
+    private long _reconciledAt;
+    private bool _areKindsPublished;
+    private long _membershipOrdinal;
 
-    /// <summary>For the doctor; null for nothing.</summary>
+    /// <summary>The warning about hanging jobs for the diagnostics, or null if there are none.</summary>
     public string? Warning =>
         _hung.Count == 0
             ? null
-            : $"Jobs on {membership.Self.Name} go on although they were told to stop. Have RunAsync heed its CancellationToken, and restart the node.";
+            : $"Jobs on {membership.Self.Name} keep running although they were cancelled. "
+                + "Make RunAsync observe its CancellationToken, and restart the node.";
 
     public void Wake()
     {
@@ -55,145 +60,174 @@ internal sealed partial class JobWorker(
             _wake.Release();
     }
 
-    /// <summary>Once stopped, it gives back what it has.</summary>
+    /// <summary>
+    /// Runs the loop. When it is stopped, it cancels the running attempts and returns their jobs to the queue.
+    /// </summary>
     public async Task RunAsync(TaskHealth health, CancellationToken stop)
     {
-        for (var pause = LookEvery; !stop.IsCancellationRequested; )
+        for (var pause = PollInterval; !stop.IsCancellationRequested; )
         {
-            await Task.Yield(); // To the end of the pool's queue: a loop that always has work would keep its thread from the node's heartbeats.
+            // Go to the end of the thread pool's queue. A loop that always has work would otherwise keep its thread
+            // from the node's heartbeats.
+            await Task.Yield();
             if (
                 membership.Snapshot.Find(membership.Self.Id) is { State: IncarnationState.Up } self
-                && self.Ordinal != _place
+                && self.Ordinal != _membershipOrdinal
             )
             {
-                _place = self.Ordinal;
-                _isOffered = false; // Its offer may have been deleted while it was taken for gone.
+                _membershipOrdinal = self.Ordinal;
+                _areKindsPublished = false; // The node's kinds may have been deleted while it was considered gone.
             }
             if (membership.IsStranded)
-                _attempts.ForEach(attempt => attempt.Stop()); // Others run them again.
+                _attempts.ForEach(attempt => attempt.Stop()); // Other nodes run these jobs again.
             try
             {
-                // One question is all that a node asks while there are no jobs.
+                // While there are no jobs, this is the only query that a node makes.
                 var isIdle =
-                    _isOffered
-                    && _attempts.Count + _took.Count + _hung.Count == 0
-                    && !await line.ReadAsync(db => Ledger(db).IsAnyOpenAsync()).ConfigureAwait(false);
-                if (!isIdle && clock.GetElapsedTime(_lookedAt) >= LookEvery)
-                    await LookAsync().ConfigureAwait(false);
-                pause =
-                    !isIdle && await TurnAsync(Wanted()).ConfigureAwait(false) ? SoonAfterWork
-                    : pause * 2 < LookEvery ? pause * 2
-                    : LookEvery;
+                    _areKindsPublished
+                    && _attempts.Count + _durations.Count + _hung.Count == 0
+                    && !await connection.ReadAsync(db => Table(db).IsAnyOpenAsync()).ConfigureAwait(false);
+                if (!isIdle && clock.GetElapsedTime(_reconciledAt) >= PollInterval)
+                    await ReconcileAsync().ConfigureAwait(false);
+                if (!isIdle && await RunRoundAsync(KindsByLimit()).ConfigureAwait(false))
+                    pause = PauseAfterWork;
+                else
+                    pause = pause * 2 < PollInterval ? pause * 2 : PollInterval;
                 health.Succeeded();
             }
             catch (StoreUnavailableException cause)
             {
                 health.Failed(cause);
-                pause = LookEvery; // What has ended is recorded by the next turn; what was taken unawares, the next look gives back.
+
+                // The next round records the ended attempts. If jobs were taken by a commit whose reply was lost, the
+                // next reconciliation returns them to the queue.
+                pause = PollInterval;
             }
-            await ((Task)_wake.WaitAsync(pause == LookEvery ? Beat.Until(pause) : pause, stop)).ConfigureAwait(
+            await ((Task)_wake.WaitAsync(pause == PollInterval ? Beat.Until(pause) : pause, stop)).ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing
             );
         }
         _attempts.ForEach(attempt => attempt.Stop());
         await Task.WhenAll(_attempts.Select(attempt => attempt.Ended)).ConfigureAwait(false);
         while (membership.StoreFault is null && _attempts.Count > 0)
-            await TurnAsync([]).ConfigureAwait(false);
+            await RunRoundAsync([]).ConfigureAwait(false);
     }
 
-    /// <summary>Kinds by how many jobs may run here for one more of them to begin.</summary>
-    private List<IGrouping<int, string>> Wanted()
+    /// <summary>Groups the kinds by their limit from <see cref="JobShare"/>, the lowest limit first.</summary>
+    private List<IGrouping<int, string>> KindsByLimit()
     {
-        var share = new JobShare(membership.Snapshot.Live.Options.Jobs, controller(), _onController);
+        var share = new JobShare(membership.Snapshot.Live.Options.Jobs, controller(), _jobsOnController);
         return
         [
-            .. _kinds.GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name).OrderBy(some => some.Key),
+            .. _kinds
+                .GroupBy(kind => share.Of(membership.Self.Id, kind), kind => kind.Name)
+                .OrderBy(group => group.Key),
         ];
     }
 
+    /// <summary>Records the ended attempts and takes new jobs, in one transaction.</summary>
     /// <returns>Whether there was work.</returns>
-    private async Task<bool> TurnAsync(List<IGrouping<int, string>> wanted)
+    private async Task<bool> RunRoundAsync(List<IGrouping<int, string>> kindsByLimit)
     {
-        var ended = _attempts.Where(attempt => attempt.Ended.IsCompleted).Take(TurnMax).ToList();
+        var ended = _attempts.Where(attempt => attempt.Ended.IsCompleted).Take(MaxJobsPerRound).ToList();
         var running = _attempts.Count - ended.Count;
-        var open = wanted.Where(some => some.Key > running).SelectMany(some => some).ToList();
+        var kindsWithCapacity = kindsByLimit.Where(group => group.Key > running).SelectMany(group => group).ToList();
         if (
             ended.Count == 0
-            && (open.Count == 0 || !await line.ReadAsync(db => Ledger(db).IsAnyDueAsync(open)).ConfigureAwait(false))
+            && (
+                kindsWithCapacity.Count == 0
+                || !await connection.ReadAsync(db => Table(db).IsAnyDueAsync(kindsWithCapacity)).ConfigureAwait(false)
+            )
         )
             return false;
         var taken = new List<TakenJob>();
-        await line.TransactAsync(async db =>
+        await connection
+            .TransactAsync(async db =>
             {
-                await Ledger(db)
+                await Table(db)
                     .EndAsync(membership.Self.Id, ended.Select(a => (a.Key.Id, a.Key.Attempt, a.Ended.Result)))
                     .ConfigureAwait(false);
-                foreach (var some in wanted.Where(some => some.Key > running + taken.Count))
+                foreach (var group in kindsByLimit.Where(group => group.Key > running + taken.Count))
                     taken.AddRange(
-                        await Ledger(db)
-                            .TakeAsync(membership.Self, some, Math.Min(some.Key - running - taken.Count, TurnMax))
+                        await Table(db)
+                            .TakeAsync(
+                                membership.Self,
+                                group,
+                                Math.Min(group.Key - running - taken.Count, MaxJobsPerRound)
+                            )
                             .ConfigureAwait(false)
                     );
             })
             .ConfigureAwait(false);
-        ended.ForEach(Forget);
-        taken.ForEach(Begin);
+        ended.ForEach(RetireAttempt);
+        taken.ForEach(StartAttempt);
         return true;
     }
 
-    /// <summary>Holds what runs here against the ledger.</summary>
-    private async Task LookAsync()
+    /// <summary>
+    /// Reconciles this node's attempts with the job table. It also publishes the node's kinds, durations and progress,
+    /// and queues the jobs of lost nodes again.
+    /// </summary>
+    private async Task ReconcileAsync()
     {
-        var (self, lead) = (membership.Self.Id, controller());
-        var offers = _hung.Count < HungMax;
-        if (offers != _isOffered)
-            await line.TransactAsync(db => new JobKindTable(line.Store, db).OfferAsync(self, offers ? kinds.Keys : []))
+        var self = membership.Self.Id;
+        var controllerId = controller();
+        var acceptsJobs = _hung.Count < MaxHungAttempts;
+        if (acceptsJobs != _areKindsPublished)
+            await connection
+                .TransactAsync(db =>
+                    new JobKindTable(connection.Store, db).OfferAsync(self, acceptsJobs ? kinds.Keys : [])
+                )
                 .ConfigureAwait(false);
-        _isOffered = offers;
-        foreach (var (kind, (ms, count)) in _took)
-            await line.WriteAsync(db => new JobKindTable(line.Store, db).TookAsync(kind, ms / count))
+        _areKindsPublished = acceptsJobs;
+        foreach (var (kind, (ms, count)) in _durations)
+            await connection
+                .WriteAsync(db => new JobKindTable(connection.Store, db).TookAsync(kind, ms / count))
                 .ConfigureAwait(false);
-        _took.Clear();
-        _kinds = await line.ReadAsync(db => new JobKindTable(line.Store, db).ReadAsync(membership.Snapshot))
+        _durations.Clear();
+        _kinds = await connection
+            .ReadAsync(db => new JobKindTable(connection.Store, db).ReadAsync(membership.Snapshot))
             .ConfigureAwait(false);
-        var held = await line.ReadAsync(db => Ledger(db).HeldAsync()).ConfigureAwait(false);
-        (_onController, _lookedAt) = (held.Count(job => job.IncarnationId == lead), clock.GetTimestamp());
+        var allRunning = await connection.ReadAsync(db => Table(db).HeldAsync()).ConfigureAwait(false);
+        _jobsOnController = allRunning.Count(job => job.IncarnationId == controllerId);
+        _reconciledAt = clock.GetTimestamp();
         _hung.RemoveAll(work => work.IsCompleted);
 
-        var unknown = held.Where(job => job.IncarnationId == self).ToDictionary(job => (job.Id, job.Attempt));
-        var further = new List<JobRun>();
+        var unknown = allRunning.Where(job => job.IncarnationId == self).ToDictionary(job => (job.Id, job.Attempt));
+        var progressed = new List<JobRun>();
         foreach (var attempt in _attempts)
         {
             if (!unknown.Remove(attempt.Key, out var row))
-                attempt.Stop(); // Cancelled, or another's by now.
+                attempt.Stop(); // The job was cancelled, or another node has taken it.
             else if (row.Progress != attempt.Job.Run.Progress)
-                further.Add(attempt.Job.Run);
+                progressed.Add(attempt.Job.Run);
         }
-        if (unknown.Count + further.Count == 0 && held.TrueForAll(job => job.IsMember))
+        if (unknown.Count + progressed.Count == 0 && allRunning.TrueForAll(job => job.IsMember))
             return;
-        await line.TransactAsync(async db =>
+        await connection
+            .TransactAsync(async db =>
             {
-                await Ledger(db)
+                await Table(db)
                     .EndAsync(self, unknown.Keys.Select(job => (job.Id, job.Attempt, JobEnd.GivenBack)))
                     .ConfigureAwait(false);
-                await Ledger(db).NoteProgressAsync(self, further).ConfigureAwait(false);
-                await Ledger(db).FreeLostAsync().ConfigureAwait(false);
+                await Table(db).NoteProgressAsync(self, progressed).ConfigureAwait(false);
+                await Table(db).FreeLostAsync().ConfigureAwait(false);
             })
             .ConfigureAwait(false);
     }
 
-    private void Begin(TakenJob job)
+    private void StartAttempt(TakenJob job)
     {
         var attempt = new JobAttempt(job, membership.Snapshot.Live.Options.Jobs, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();
             var registered = scope.ServiceProvider.GetService(kinds[job.Kind]);
-            var made = registered is null
+            var created = registered is null
                 ? ActivatorUtilities.CreateInstance(scope.ServiceProvider, kinds[job.Kind])
                 : null;
-            using (made is IAsyncDisposable ? null : made as IDisposable)
-            await using (made as IAsyncDisposable)
-                return await ((IJob)(registered ?? made!)).RunAsync(run, stop).ConfigureAwait(false);
+            using (created is IAsyncDisposable ? null : created as IDisposable)
+            await using (created as IAsyncDisposable)
+                return await ((IJob)(registered ?? created!)).RunAsync(run, stop).ConfigureAwait(false);
         });
         _attempts.Add(attempt);
         _ = attempt.Ended.ContinueWith(
@@ -204,21 +238,22 @@ internal sealed partial class JobWorker(
         );
     }
 
-    private void Forget(JobAttempt attempt)
+    private void RetireAttempt(JobAttempt attempt)
     {
-        var (kind, end) = (attempt.Job.Kind, attempt.Ended.Result);
+        var kind = attempt.Job.Kind;
+        var outcome = attempt.Ended.Result;
         _attempts.Remove(attempt);
         if (!attempt.Work.IsCompleted)
             _hung.Add(attempt.Work);
-        var (ms, count) = _took.GetValueOrDefault(kind);
-        _took[kind] = (ms + attempt.Took.TotalMilliseconds, count + 1);
-        meters.JobEnded(kind, $"{end.State}".ToLowerInvariant(), attempt.Took);
-        if (end.State == JobState.Failed)
-            Failed(_log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, end.Text);
+        var (ms, count) = _durations.GetValueOrDefault(kind);
+        _durations[kind] = (ms + attempt.Took.TotalMilliseconds, count + 1);
+        meters.JobEnded(kind, $"{outcome.State}".ToLowerInvariant(), attempt.Took);
+        if (outcome.State == JobState.Failed)
+            LogJobFailed(log, attempt.Work.Exception?.InnerException, kind, attempt.Key.Id, outcome.Text);
     }
 
-    private JobTable Ledger(StoreSession db) => new(line.Store, db);
+    private JobTable Table(StoreSession db) => new(connection.Store, db);
 
-    [LoggerMessage(1701, LogLevel.Warning, "Job {Kind} {Id} has failed: {Why}")]
-    private static partial void Failed(ILogger log, Exception? cause, string kind, Guid id, string why);
+    [LoggerMessage(1701, LogLevel.Warning, "Job {Kind} {Id} has failed: {Why}", EventName = "Failed")]
+    private static partial void LogJobFailed(ILogger log, Exception? cause, string kind, Guid id, string why);
 }

@@ -4,10 +4,15 @@ using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>Takes jobs in, runs those of the application's kinds, and runs the schedules while this node is the node controller.</summary>
+/// <summary>
+/// Accepts submitted jobs, runs the jobs of the application's kinds, and runs the schedules while this node is the node
+/// controller.
+/// </summary>
 internal sealed class JobsFeature(
     NodeState node,
     ControllerRegistry controllers,
@@ -16,13 +21,13 @@ internal sealed class JobsFeature(
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("jobs", 1, store => JobSchema.Statements(store))];
 
-    private readonly StoreLine _line = new(node.Store);
+    private readonly StoreLine _connection = new(node.Store);
     private readonly TaskCompletionSource<JobIntake> _intake = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TaskRunner? _tasks;
     private JobWorker? _worker;
     private volatile JobScheduler? _scheduler;
 
-    /// <summary>Can be added to until the actor system starts.</summary>
+    /// <summary>The application's job classes by kind. Kinds can be added until the actor system starts.</summary>
     public Dictionary<string, Type> Kinds { get; } = [];
 
     /// <summary>Completes once the node is a member.</summary>
@@ -46,7 +51,7 @@ internal sealed class JobsFeature(
 
     public override Task JoinedAsync(NodeContext context, MembershipAgent membership)
     {
-        var intake = new JobIntake(_line, () => membership.Snapshot, Kinds.Keys, () => _worker?.Wake());
+        var intake = new JobIntake(_connection, () => membership.Snapshot, Kinds.Keys, () => _worker?.Wake());
         context.WhileAlive.Start(intake.RunAsync, context.Log);
         _intake.SetResult(intake);
         return Task.CompletedTask;
@@ -61,12 +66,13 @@ internal sealed class JobsFeature(
             return;
         _worker = new JobWorker(
             membership,
-            _line,
+            _connection,
             Kinds,
             () => controllers.NodeControllerIncarnationId,
             context.Services,
             node.Meters,
-            node.Clock
+            node.Clock,
+            context.Services.GetRequiredService<ILogger<JobWorker>>()
         );
         context.WhileServing.Start(
             stop => context.Tasks.WatchAsync("jobs", "Jobs do not run", health => _worker.RunAsync(health, stop)),
@@ -74,11 +80,11 @@ internal sealed class JobsFeature(
         );
     }
 
-    /// <summary>The node controller's work for one term.</summary>
+    /// <summary>Runs the <see cref="JobScheduler"/> for one term of the node controller.</summary>
     public async Task RunSchedulesAsync(CancellationToken stop)
     {
         var scheduler = _scheduler = new JobScheduler(
-            _line,
+            _connection,
             schedules,
             () => node.Snapshot.Live.Options.Jobs,
             node.Clock
@@ -93,5 +99,5 @@ internal sealed class JobsFeature(
         }
     }
 
-    public override Task StoppedAsync() => _line.DisposeAsync().AsTask();
+    public override Task StoppedAsync() => _connection.DisposeAsync().AsTask();
 }

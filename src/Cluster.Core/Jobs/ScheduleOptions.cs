@@ -2,16 +2,22 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Jobs;
 
-/// <summary>A job that is queued once for each scheduled time. Configure it on every node that may run the controller.</summary>
+/// <summary>
+/// A job that is queued once for each scheduled time. Configure it on every node that may run the controller.
+/// </summary>
 public sealed class ScheduleOptions
 {
     /// <summary>The kind of job to queue.</summary>
     public string Job { get; set; } = "";
 
-    /// <summary>When, as a cron expression of Quartz, which begins with the second: <c>0 0 3 * * ?</c>.</summary>
+    /// <summary>
+    /// The schedule as a Quartz cron expression, whose first field is the second, such as <c>0 0 3 * * ?</c>.
+    /// </summary>
     public string Cron { get; set; } = "";
 
-    /// <summary>The time zone by its IANA or Windows name, such as <c>Asia/Tokyo</c>. Both work on every system.</summary>
+    /// <summary>
+    /// The time zone by its IANA or Windows name, such as <c>Asia/Tokyo</c>. Both work on every system.
+    /// </summary>
     public string Zone { get; set; } = "UTC";
 
     /// <summary>Whether the schedule is active. Times that pass while it is paused are not caught up.</summary>
@@ -21,7 +27,8 @@ public sealed class ScheduleOptions
     public string Input { get; set; } = "";
 
     /// <summary>
-    /// Times that were missed while no controller ran are caught up if they are no older than this; 1 minute to 366 days.
+    /// Times that were missed while no controller ran are caught up if they are no older than this; 1 minute to 366
+    /// days.
     /// </summary>
     public TimeSpan CatchUp { get; set; } = TimeSpan.FromDays(1);
 
@@ -29,13 +36,15 @@ public sealed class ScheduleOptions
     {
         var key = $"Cluster:Schedules:{name}";
         if (!PlainName.Is(name))
-            yield return $"{key} has no plain name; {PlainName.Mend}.";
-        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } fault)
-            yield return $"{key}:Cron is {fault}"; // One that is over must not refuse a restart.
+            yield return $"{key} has an invalid name; {PlainName.Mend}.";
+
+        // Validated as of 1970, because a schedule whose last time has passed must not prevent a restart.
+        if (Calendar.Fault(Cron, DateTimeOffset.UnixEpoch) is { } cronError)
+            yield return $"{key}:Cron is {cronError}";
         if (ZoneNames.Find(Zone) is null)
             yield return $"{key}:Zone is {ZoneNames.Fault(Zone)}";
-        if (JobText.Fault(Input) is { } unfit)
-            yield return $"{key}:Input {unfit}";
+        if (JobText.Fault(Input) is { } inputError)
+            yield return $"{key}:Input {inputError}";
         if (CatchUp < TimeSpan.FromMinutes(1) || CatchUp > TimeSpan.FromDays(366))
             yield return $"{key}:CatchUp is {CatchUp}; give 00:01:00 to 366.00:00:00.";
     }

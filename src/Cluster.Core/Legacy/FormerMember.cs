@@ -1,13 +1,13 @@
 namespace ActorCluster.Legacy;
 
-/// <summary>A node of the former engine that has not been declared down.</summary>
-/// <param name="Inc">The number of its incarnation.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Lease">Grows each time it renews its lease.</param>
-/// <param name="LeaseAge">Since the last time, by the store's clock.</param>
-/// <param name="LockPath">The file that it keeps locked; null where it has none.</param>
-/// <param name="LockBoot">On which start of which machine.</param>
-/// <param name="LockMark">What it wrote into the file.</param>
+/// <summary>A node of the classic engine that has not been downed.</summary>
+/// <param name="Inc">The number of the node's incarnation.</param>
+/// <param name="Name">The node's name.</param>
+/// <param name="Lease">A counter that increases each time the node renews its lease.</param>
+/// <param name="LeaseAge">The time since the last renewal, by the database's clock.</param>
+/// <param name="LockPath">The file that the node keeps locked, or null if it has none.</param>
+/// <param name="LockBoot">The Linux boot id of the machine on which the node locked the file.</param>
+/// <param name="LockMark">The nonce that the node wrote into the file.</param>
 internal sealed record FormerMember(
     long Inc,
     string Name,
@@ -18,7 +18,9 @@ internal sealed record FormerMember(
     string? LockMark
 )
 {
-    /// <summary>Whether its process holds the file: true or false where that can be told here, else null.</summary>
+    /// <summary>
+    /// Returns whether the node's process still locks its file, or null if this machine cannot determine that.
+    /// </summary>
     public bool? HoldsLock()
     {
         if (LockPath is null || !OperatingSystem.IsLinux())
@@ -27,7 +29,9 @@ internal sealed record FormerMember(
         {
             if (LockBoot != File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim())
                 return null;
-            using var file = new StreamReader(new FileStream(LockPath, FileMode.Open, FileAccess.Read, FileShare.Read)); // In shared form: fails where the owner holds it.
+
+            // Opening the file with a shared lock fails while the node holds its lock.
+            using var file = new StreamReader(new FileStream(LockPath, FileMode.Open, FileAccess.Read, FileShare.Read));
             return file.ReadToEnd() == LockMark ? false : null;
         }
         catch (Exception cause)

@@ -2,51 +2,64 @@ using ActorCluster.Hosting;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Whether nodes of the former engine still live. Remembers their leases from one look to the next.</summary>
+/// <summary>
+/// Determines whether nodes of the classic engine are still running. It remembers their leases from one check to the
+/// next.
+/// </summary>
 internal sealed class FormerNodes(TimeProvider time)
 {
-    private readonly Dictionary<long, (long Lease, long SeenAt, TimeSpan Patience)> _leases = [];
+    private readonly Dictionary<long, ObservedLease> _leases = [];
 
-    /// <summary>Looks at all of them.</summary>
-    /// <param name="members">As the store has them now.</param>
-    /// <param name="leaseLasts">How long one may act on a lease that it has not renewed.</param>
-    /// <param name="holds">Whether it holds what ends with its process; null where that cannot be told.</param>
-    /// <returns>Null if none lives; else for whom to wait, and then to look again.</returns>
-    /// <exception cref="ClusterStartException">One lives.</exception>
+    /// <summary>Checks all nodes once.</summary>
+    /// <param name="members">The nodes as the database currently lists them.</param>
+    /// <param name="leaseDuration">How long a node may act on a lease that it has not renewed.</param>
+    /// <param name="holds">
+    /// Returns whether a node holds a lock that ends with its process, or null if that cannot be determined.
+    /// </param>
+    /// <returns>Null if no node is running. Otherwise, the reason why the caller must wait and check again.</returns>
+    /// <exception cref="ClusterStartException">A node is running.</exception>
     public async Task<string?> WaitForAsync(
         IEnumerable<FormerMember> members,
-        TimeSpan leaseLasts,
+        TimeSpan leaseDuration,
         Func<FormerMember, Task<bool?>> holds
     )
     {
-        string? waits = null;
+        string? waitReason = null;
         foreach (var member in members)
         {
             var held = await holds(member).ConfigureAwait(false);
             if (held == true)
-                throw Lives(
+                throw StillRunningError(
                     member,
                     member.LockPath is { } path ? $"its process holds {path}" : "its session holds its lock"
                 );
             if (held == false)
                 continue;
             if (!_leases.TryGetValue(member.Inc, out var seen))
-                _leases[member.Inc] = seen = (
-                    member.Lease,
-                    time.GetTimestamp(),
-                    leaseLasts - (member.LeaseAge < TimeSpan.Zero ? TimeSpan.Zero : member.LeaseAge)
-                );
+            {
+                var age = member.LeaseAge < TimeSpan.Zero ? TimeSpan.Zero : member.LeaseAge;
+                seen = new ObservedLease(member.Lease, time.GetTimestamp(), leaseDuration - age);
+                _leases[member.Inc] = seen;
+            }
+
             if (seen.Lease != member.Lease)
-                throw Lives(member, "it has renewed its lease");
-            if (time.GetElapsedTime(seen.SeenAt) < seen.Patience)
-                waits ??=
-                    $"{member.Name} of the classic engine may still run; that is settled when its lease of {leaseLasts.TotalSeconds:0} s has ended";
+                throw StillRunningError(member, "it has renewed its lease");
+            if (time.GetElapsedTime(seen.SeenAt) < seen.Remaining)
+                waitReason ??=
+                    $"{member.Name} of the classic engine may still run; "
+                    + $"that will be known when its lease of {leaseDuration.TotalSeconds:0} s has ended";
         }
-        return waits;
+        return waitReason;
     }
 
-    private static ClusterStartException Lives(FormerMember member, string why) =>
+    private static ClusterStartException StillRunningError(FormerMember member, string evidence) =>
         new(
-            $"{member.Name} of the classic engine still runs on this database: {why}. Stop all of its nodes (SIGTERM), then start this one again: it takes their rooms over."
+            $"{member.Name} of the classic engine still runs on this database: {evidence}. "
+                + "Stop all of its nodes (SIGTERM), then start this one again: it takes their rooms over."
         );
+
+    /// <summary>
+    /// A node's lease counter when it was first seen, with the timestamp and the lease's remaining time.
+    /// </summary>
+    private readonly record struct ObservedLease(long Lease, long SeenAt, TimeSpan Remaining);
 }

@@ -4,12 +4,15 @@ using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
-using Former = ActorCluster.Legacy.Wire;
+using Classic = ActorCluster.Legacy.Wire;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>A room of the former engine. Its events and state have the shape of ours; what its clients were answered stands beside the events.</summary>
-/// <param name="rows">Writes who is in it.</param>
+/// <summary>
+/// Converts one room of the classic engine. Its events and state have the same format as ours, but the replies to its
+/// clients are stored beside the events.
+/// </summary>
+/// <param name="rows">Builds the statements for the room's member rows.</param>
 internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
 {
     private const string StateSchema = "room.state.v1";
@@ -17,18 +20,24 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     private static readonly WireType Snapshots = RoomWire.Types.Single(t => t.Type == typeof(RoomSnapshot));
 
     private readonly RoomMemory _memory = new(new ChatRoom());
-    private readonly Dictionary<long, int> _answered = []; // Members after those events whose commands the snapshot knows.
-    private (long Seq, RoomSnapshot Content)? _begin;
+
+    /// <summary>
+    /// The member count that was replied for each event that the initial snapshot covers, by sequence number.
+    /// </summary>
+    private readonly Dictionary<long, int> _repliedMemberCounts = [];
+
+    /// <summary>The initial snapshot, until the events that it covers have been read and it is restored.</summary>
+    private (long Seq, RoomSnapshot Content)? _initialSnapshot;
     private long _lastUnixMs;
-    private int? _members;
-    private IReadOnlyList<RoomMember> _saved = [];
+    private int? _lastRepliedMemberCount;
+    private IReadOnlyList<RoomMember> _savedMembers = [];
     private long _messages;
 
-    /// <summary>Takes over all rooms that the former engine left in a store.</summary>
-    /// <param name="store">Which.</param>
-    /// <param name="progress">Told how far it is, every few seconds.</param>
-    /// <param name="log">For what was done.</param>
-    /// <param name="time">By which former nodes are watched.</param>
+    /// <summary>Creates the step that takes over all rooms that the classic engine left in a database.</summary>
+    /// <param name="store">The database.</param>
+    /// <param name="progress">Called with a progress text every few seconds.</param>
+    /// <param name="log">The logger for the results.</param>
+    /// <param name="time">The clock for the leases of the classic engine's nodes.</param>
     public static TakeOver All(StoreAddress store, Action<string> progress, ILogger log, TimeProvider time)
     {
         var rows = new RoomRows(store);
@@ -46,10 +55,10 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
     public void Begin(FormerSnapshot snapshot)
     {
         if (snapshot.Schema != StateSchema)
-            throw new InvalidDataException($"The state is '{snapshot.Schema}', which is no room's.");
-        var content = Former.Snapshot.Parser.ParseFrom(snapshot.Payload);
+            throw new InvalidDataException($"The state is '{snapshot.Schema}', which is not the state of a room.");
+        var content = Classic.Snapshot.Parser.ParseFrom(snapshot.Payload);
         var state = (RoomSnapshot)Snapshots.Read(Snapshots.Manifests[0], content.State.ToByteArray());
-        _begin = (
+        _initialSnapshot = (
             snapshot.Seq,
             state with
             {
@@ -74,74 +83,65 @@ internal sealed class FormerRoom(RoomRows rows) : IFormerEntity
 
     public KeptMessage Take(FormerRow row)
     {
-        var answer = row.Result.Length > 0 ? Former.RoomReply.Parser.ParseFrom(row.Result) : null;
+        var reply = row.Result.Length > 0 ? Classic.RoomReply.Parser.ParseFrom(row.Result) : null;
         var stored = RoomWire.ReadEvent(row.Kind, row.Payload) with
         {
             AtUnixMs = row.AtUnixMs,
             Command = new CommandId(new ClientId(row.Client), row.ClientSeq),
-            Members = answer?.Members,
+            Members = reply?.Members,
         };
-        (_members, _lastUnixMs) = (answer?.Members, Math.Max(_lastUnixMs, row.AtUnixMs));
+        _lastRepliedMemberCount = reply?.Members;
+        _lastUnixMs = Math.Max(_lastUnixMs, row.AtUnixMs);
         if (stored.Event is SaidEvent)
             _messages++;
         stored = stored with { Messages = _messages };
-        if (_begin is { } begin && row.Seq > begin.Seq)
-            Restore();
-        if (_begin is null)
+        if (_initialSnapshot is { } initial && row.Seq > initial.Seq)
+            RestoreInitialSnapshot();
+        if (_initialSnapshot is null)
         {
             _memory.Replay(stored, row.Seq);
             stored = stored with { Members = stored.Members ?? _memory.Members };
         }
-        else if (answer is not null)
+        else if (reply is not null)
         {
-            _answered[row.Seq] = answer.Members;
+            _repliedMemberCounts[row.Seq] = reply.Members;
         }
-        return Write(Events, stored);
+        return Encode(Events, stored);
     }
 
     public KeptMessage Save()
     {
-        if (_begin is not null)
-            Restore();
-        if (_members is { } told && told != _memory.Members)
+        if (_initialSnapshot is not null)
+            RestoreInitialSnapshot();
+        if (_lastRepliedMemberCount is { } replied && replied != _memory.Members)
             throw new InvalidDataException(
-                $"Its events make {_memory.Members} members, and its last client was told of {told}."
+                $"Its events make {_memory.Members} members, and its last client was told of {replied}."
             );
         var snapshot = _memory.Save(_lastUnixMs) with { Messages = _messages };
-        _saved = snapshot.Members;
-        return Write(Snapshots, snapshot);
+        _savedMembers = snapshot.Members;
+        return Encode(Snapshots, snapshot);
     }
 
     public IReadOnlyList<StoreStatement> Beside(string id) =>
-        [.. _saved.Select(m => rows.Member(id, new MemberChange(m.User, m.Since, m.Role)))];
+        [.. _savedMembers.Select(m => rows.Member(id, new MemberChange(m.User, m.Since, m.Role)))];
 
-    private static KeptMessage Write(WireType type, object message) =>
+    private static KeptMessage Encode(WireType type, object message) =>
         new(type.ManifestOf(message), type.Write(message));
 
-    private void Restore()
+    private void RestoreInitialSnapshot()
     {
-        var (seq, content) = _begin!.Value;
-        _memory.Restore(
-            content with
-            {
-                Clients =
-                [
-                    .. content.Clients.Select(c =>
-                        c with
-                        {
-                            Commands =
-                            [
-                                .. c.Commands.Select(e =>
-                                    _answered.TryGetValue(e.Seq, out var members) ? e with { Count = members } : e
-                                ),
-                            ],
-                        }
-                    ),
-                ],
-            },
-            seq
+        var (seq, content) = _initialSnapshot!.Value;
+        _memory.Restore(content with { Clients = [.. content.Clients.Select(WithRepliedCounts)] }, seq);
+        _repliedMemberCounts.Clear();
+        _initialSnapshot = null;
+    }
+
+    /// <summary>Gives a client's remembered commands the member counts that were replied to them.</summary>
+    private ClientCommands WithRepliedCounts(ClientCommands client)
+    {
+        var commands = client.Commands.Select(command =>
+            _repliedMemberCounts.TryGetValue(command.Seq, out var members) ? command with { Count = members } : command
         );
-        _answered.Clear();
-        _begin = null;
+        return client with { Commands = [.. commands] };
     }
 }

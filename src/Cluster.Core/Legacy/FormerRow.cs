@@ -1,15 +1,15 @@
 namespace ActorCluster.Legacy;
 
-/// <summary>A row of the former engine's journal.</summary>
-/// <param name="Entity">Its type and id: <c>room/lobby</c>.</param>
-/// <param name="Seq">Its place in the entity's history, 1 upwards.</param>
-/// <param name="Client">Whose command it answers, if any; 0 for none.</param>
-/// <param name="ClientSeq">The client's number for that command.</param>
-/// <param name="Kind">What the payload is.</param>
-/// <param name="Payload">What happened.</param>
-/// <param name="Result">What the client was answered; empty for nothing.</param>
-/// <param name="AtUnixMs">When its owner decided it.</param>
-/// <param name="StoredUnixMs">When it was written, by the store's clock.</param>
+/// <summary>A row of the classic engine's journal.</summary>
+/// <param name="Entity">The entity's type and id, such as <c>room/lobby</c>.</param>
+/// <param name="Seq">The event's sequence number in the entity's history, starting at 1.</param>
+/// <param name="Client">The id of the client whose command caused the event, or 0 for none.</param>
+/// <param name="ClientSeq">The client's sequence number for that command.</param>
+/// <param name="Kind">The manifest of the payload.</param>
+/// <param name="Payload">The serialized event.</param>
+/// <param name="Result">The serialized reply to the client, or empty for none.</param>
+/// <param name="AtUnixMs">When the entity decided on the event.</param>
+/// <param name="StoredUnixMs">When the row was written, by the database's clock.</param>
 internal sealed record FormerRow(
     string Entity,
     long Seq,

@@ -4,25 +4,27 @@ using System.Text;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>A snapshot of the former engine.</summary>
-/// <param name="Entity">Whose.</param>
-/// <param name="Seq">The newest event that it holds.</param>
-/// <param name="Schema">What its state is.</param>
-/// <param name="Payload">A <see cref="Wire.Snapshot"/>.</param>
-/// <param name="Check">What <see cref="IsSound"/> compares with.</param>
+/// <summary>A snapshot of the classic engine.</summary>
+/// <param name="Entity">The entity's type and id.</param>
+/// <param name="Seq">The sequence number of the newest event that the snapshot covers.</param>
+/// <param name="Schema">The name of the state's format.</param>
+/// <param name="Payload">A serialized <see cref="Wire.Snapshot"/>.</param>
+/// <param name="Check">The stored checksum.</param>
 internal sealed record FormerSnapshot(string Entity, long Seq, string Schema, byte[] Payload, uint Check)
 {
-    /// <summary>It is as it was written: CRC-32C over all of it, as the former engine sums it.</summary>
+    /// <summary>
+    /// Whether the checksum matches. It is a CRC-32C over all other fields, as the classic engine computes it.
+    /// </summary>
     public bool IsSound
     {
         get
         {
             Span<byte> seq = stackalloc byte[sizeof(long)];
             BinaryPrimitives.WriteInt64LittleEndian(seq, Seq);
-            var sum = Add(
-                Add(Add(Add(uint.MaxValue, Encoding.UTF8.GetBytes(Entity)), seq), Encoding.UTF8.GetBytes(Schema)),
-                Payload
-            );
+            var sum = Add(uint.MaxValue, Encoding.UTF8.GetBytes(Entity));
+            sum = Add(sum, seq);
+            sum = Add(sum, Encoding.UTF8.GetBytes(Schema));
+            sum = Add(sum, Payload);
             return ~sum == Check;
         }
     }

@@ -6,10 +6,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>The tables of the former engine, which lie in the same file or schema as ours. But for <see cref="CloseAsync"/> they are only read.</summary>
+/// <summary>
+/// Accesses the tables of the classic engine, which are in the same file or schema as ours. Only
+/// <see cref="CloseAsync"/> changes them.
+/// </summary>
 internal abstract class FormerStore(StoreAddress store, StoreSession db)
 {
-    private static readonly TimeSpan LeaseLasts = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan DefaultLeaseDuration = TimeSpan.FromSeconds(8);
 
     /// <summary>The statements to run after the tables have been dropped, each with a leading space.</summary>
     public abstract string CleanUp { get; }
@@ -18,10 +21,10 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
 
     protected StoreSession Db { get; } = db;
 
-    /// <summary>The database's clock, as the former engine read it.</summary>
+    /// <summary>The SQL expression for the database's clock, as the classic engine reads it.</summary>
     protected abstract string NowMs { get; }
 
-    /// <summary>The schema version of that engine's last release.</summary>
+    /// <summary>The schema version of the classic engine's last release.</summary>
     protected abstract int KnownVersion { get; }
 
     protected abstract string VersionQuery { get; }
@@ -29,25 +32,32 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
     public static FormerStore At(StoreAddress store, StoreSession db) =>
         store.IsPostgres ? new PostgresFormerStore(store, db) : new SqliteFormerStore(store, db);
 
-    /// <summary>Whether they are there.</summary>
-    /// <exception cref="ClusterStartException">In a version that this build cannot read.</exception>
+    /// <summary>Returns whether the classic engine's tables exist.</summary>
+    /// <exception cref="ClusterStartException">
+    /// The tables have a schema version that this build cannot read.
+    /// </exception>
     public async Task<bool> IsThereAsync()
     {
         if (!await HasTablesAsync().ConfigureAwait(false))
             return false;
         var version = await Db.CountAsync(VersionQuery).ConfigureAwait(false);
         var known = KnownVersion;
-        return version == known
-            ? true
-            : throw new ClusterStartException(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"The classic engine's database in {StoreLocation.Describe(Store)} has schema version {version}; this build knows {(version > known ? $"up to {known}. Start the newer release that wrote it" : $"{known}. Start the last release of that engine on it once, which brings it there, and stop it")}."
-                )
-            );
+        if (version == known)
+            return true;
+        var advice =
+            version > known
+                ? $"up to {known}. Start the newer release that wrote it"
+                : $"{known}. Start the last release of that engine on it once to upgrade it, and then stop it";
+        throw new ClusterStartException(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The classic engine's database in {StoreLocation.Describe(Store)} has schema version {version}; "
+                    + $"this build knows {advice}."
+            )
+        );
     }
 
-    /// <summary>Nodes that have not been declared down.</summary>
+    /// <summary>Reads the nodes that have not been downed.</summary>
     public virtual Task<List<FormerMember>> MembersAsync() =>
         Db.ReadAsync(
             row => new FormerMember(
@@ -55,61 +65,73 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
                 row.GetString(1),
                 row.GetInt64(2),
                 TimeSpan.FromMilliseconds(row.GetInt64(3)),
-                Text(row, 4),
-                Text(row, 5),
-                Text(row, 6)
+                ReadNullableText(row, 4),
+                ReadNullableText(row, 5),
+                ReadNullableText(row, 6)
             ),
-            $"SELECT inc, name, lease_seq, {NowMs}-lease_at, lock_path, lock_boot_id, lock_nonce FROM {Table("member")} WHERE status<>'down' ORDER BY inc"
+            $"""
+            SELECT inc, name, lease_seq, {NowMs}-lease_at, lock_path, lock_boot_id, lock_nonce FROM {Table("member")}
+            WHERE status<>'down' ORDER BY inc
+            """
         );
 
-    /// <summary>How long a node may act on a lease that it has not renewed.</summary>
+    /// <summary>Returns how long a node may act on a lease that it has not renewed.</summary>
     public async Task<TimeSpan> LeaseLastsAsync()
     {
-        var set = await Db.ReadAsync(
+        var configured = await Db.ReadAsync(
                 row => row.GetString(0),
                 $"SELECT value FROM {Table("setting")} WHERE key='Cluster:Times:LeaseTtl'"
             )
             .ConfigureAwait(false);
-        return set is [var text] && TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out var lasts)
-            ? lasts
-            : LeaseLasts;
+        return configured is [var text] && TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out var duration)
+            ? duration
+            : DefaultLeaseDuration;
     }
 
-    /// <summary>Whether a node holds what ends with its process: the advisory lock of its session, or a file. Null where that cannot be told.</summary>
+    /// <summary>
+    /// Returns whether a node holds a lock that ends with its process: its session's advisory lock, or a file lock.
+    /// Returns null if that cannot be determined.
+    /// </summary>
     public abstract Task<bool?> HoldsAsync(FormerMember member);
 
     /// <summary>Called after the take-over has been committed.</summary>
     public abstract Task TakenOverAsync();
 
     /// <summary>
-    /// Sees to it that no node which was frozen until now writes again. Its appends ask for a shard's epoch and owner, its leases for its place among the members; and the store is another
-    /// cluster's from now on, by which such a process ends for good instead of joining anew. Nodes that are started on purpose find everything as it was.
+    /// Fences off the classic engine's nodes, so that a node that was only paused can never write again.
     /// </summary>
+    /// <remarks>
+    /// Such a node's appends require its shard's epoch and owner, and its lease renewals require its membership, so
+    /// both are revoked. The database also gets a new cluster id, which makes the process exit instead of rejoining.
+    /// Nodes that are started deliberately find their data unchanged.
+    /// </remarks>
     public async Task CloseAsync()
     {
         await Db.RunAsync(
                 $"""
-                UPDATE {Table(
-                    "shard"
-                )} SET epoch=epoch+1, prev_inc=coalesce(owner_inc, prev_inc), owner_inc=NULL, target_inc=NULL,
+                UPDATE {Table("shard")}
+                SET epoch=epoch+1, prev_inc=coalesce(owner_inc, prev_inc), owner_inc=NULL, target_inc=NULL,
                     state=CASE state WHEN 'ended' THEN state ELSE 'free' END
                 """
             )
             .ConfigureAwait(false);
-        var ended = await Db.RunAsync(
+        var downedCount = await Db.RunAsync(
                 $"""
-                UPDATE {Table("member")} SET status='down', down_view=(SELECT view+1 FROM {Table(
-                    "cluster"
-                )}), down_reason='its rooms were taken over', down_by=0, down_at={NowMs}
+                UPDATE {Table("member")}
+                SET status='down', down_view=(SELECT view+1 FROM {Table("cluster")}),
+                    down_reason='its rooms were taken over', down_by=0, down_at={NowMs}
                 WHERE status<>'down'
                 """
             )
             .ConfigureAwait(false);
-        if (ended > 0)
+        if (downedCount > 0)
         {
             await Db.RunAsync($"UPDATE {Table("cluster")} SET view=view+1").ConfigureAwait(false);
             await Db.RunAsync(
-                    $"INSERT INTO {Table("view_log")}(view, op_id, by_inc, reason, change, members, at) SELECT view, @id, 0, 'taken over', 'take over', '', {NowMs} FROM {Table("cluster")}",
+                    $"""
+                    INSERT INTO {Table("view_log")}(view, op_id, by_inc, reason, change, members, at)
+                    SELECT view, @id, 0, 'taken over', 'take over', '', {NowMs} FROM {Table("cluster")}
+                    """,
                     ("id", NewId())
                 )
                 .ConfigureAwait(false);
@@ -117,7 +139,7 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
         await Db.RunAsync($"UPDATE {Table("cluster")} SET uuid=@id", ("id", NewId())).ConfigureAwait(false);
     }
 
-    /// <summary>Whether it has an entity.</summary>
+    /// <summary>Returns whether the classic journal has an entity.</summary>
     public async Task<bool> HasAsync(string entity) =>
         await Db.CountAsync(
                 $"SELECT count(*) FROM (SELECT 1 FROM {Table("journal")} WHERE entity=@entity LIMIT 1) j",
@@ -125,11 +147,13 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
             )
             .ConfigureAwait(false) > 0;
 
-    /// <summary>How many rows the entities of a type have.</summary>
+    /// <summary>Counts the journal rows of all entities of a type.</summary>
     public Task<long> CountAsync(string type) =>
-        Db.CountAsync($"SELECT count(*) FROM {Table("journal")} WHERE {Of(type)}");
+        Db.CountAsync($"SELECT count(*) FROM {Table("journal")} WHERE {IsOfType(type)}");
 
-    /// <summary>Rows of a type's entities in the order of their ids and numbers, behind a given one.</summary>
+    /// <summary>
+    /// Reads the next rows of a type's entities after the given one, ordered by entity and sequence number.
+    /// </summary>
     public Task<List<FormerRow>> ReadAsync(string type, string afterEntity, long afterSeq, int limit) =>
         Db.ReadAsync(
             row => new FormerRow(
@@ -144,16 +168,16 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
                 row.GetInt64(8)
             ),
             $"""
-            SELECT entity, entity_seq, client_id, client_seq, kind, payload, result, at, stored_at FROM {Table(
-                "journal"
-            )}
-            WHERE (entity, entity_seq)>(@entity, @seq) AND entity<'{type}0' ORDER BY entity, entity_seq LIMIT {limit}
+            SELECT entity, entity_seq, client_id, client_seq, kind, payload, result, at, stored_at
+            FROM {Table("journal")}
+            WHERE (entity, entity_seq)>(@entity, @seq) AND entity<'{type}0'
+            ORDER BY entity, entity_seq LIMIT {limit}
             """,
             ("entity", afterEntity),
             ("seq", afterSeq)
         );
 
-    /// <summary>Snapshots of an entity that hold an event or a later one, the oldest first.</summary>
+    /// <summary>Reads an entity's snapshots that cover at least the given sequence number, the oldest first.</summary>
     public Task<List<FormerSnapshot>> SnapshotsAsync(string entity, long seq) =>
         Db.ReadAsync(
             row => new FormerSnapshot(
@@ -163,17 +187,27 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
                 row.GetFieldValue<byte[]>(2),
                 (uint)row.GetInt64(3)
             ),
-            $"SELECT entity_seq, schema, payload, crc32c FROM {Table("snapshot")} WHERE entity=@entity AND entity_seq>=@seq ORDER BY entity_seq",
+            $"""
+            SELECT entity_seq, schema, payload, crc32c FROM {Table("snapshot")}
+            WHERE entity=@entity AND entity_seq>=@seq
+            ORDER BY entity_seq
+            """,
             ("entity", entity),
             ("seq", seq)
         );
 
-    /// <summary>What it holds beside the entities of the given types, in words; null for nothing.</summary>
+    /// <summary>
+    /// Describes the timers and the entities of other types than the given ones. Returns null if there are none.
+    /// </summary>
     public async Task<string?> OthersAsync(params IReadOnlyCollection<string> types)
     {
         var others = await Db.ReadAsync(
                 row => row.GetString(0),
-                $"SELECT type FROM {Table("shard_type")} t WHERE EXISTS (SELECT 1 FROM {Table("journal")} WHERE entity>t.type || '/' AND entity<t.type || '0') ORDER BY type"
+                $"""
+                SELECT type FROM {Table("shard_type")} t
+                WHERE EXISTS (SELECT 1 FROM {Table("journal")} WHERE entity>t.type || '/' AND entity<t.type || '0')
+                ORDER BY type
+                """
             )
             .ConfigureAwait(false);
         var timers = await Db.CountAsync($"SELECT count(*) FROM {Table("timer")}").ConfigureAwait(false);
@@ -187,19 +221,24 @@ internal abstract class FormerStore(StoreAddress store, StoreSession db)
         return string.Join(", ", left.OfType<string>()) is { Length: > 0 } words ? words : null;
     }
 
-    /// <summary>One row for each entity of a type: its id, how many rows it has, and the number of the last.</summary>
+    /// <summary>
+    /// Returns the query for each entity of a type with its id, its number of rows and its last sequence number.
+    /// </summary>
     public string HeadsOf(string type) =>
-        $"SELECT entity, count(*), max(entity_seq) FROM {Table("journal")} WHERE {Of(type)} GROUP BY entity";
+        $"SELECT entity, count(*), max(entity_seq) FROM {Table("journal")} WHERE {IsOfType(type)} GROUP BY entity";
 
     protected abstract Task<bool> HasTablesAsync();
 
-    /// <summary>A random id, of the type that its columns have.</summary>
+    /// <summary>Returns a random id in the representation that this database's id columns use.</summary>
     protected abstract object NewId();
 
     protected string Table(string name) => Store.Table(name);
 
-    // '0' comes behind '/'.
-    private static string Of(string type) => $"entity>='{type}/' AND entity<'{type}0'";
+    /// <summary>
+    /// Returns the SQL condition that an entity has a type. It is a range, because '0' is the character after '/'.
+    /// </summary>
+    private static string IsOfType(string type) => $"entity>='{type}/' AND entity<'{type}0'";
 
-    private static string? Text(DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);
+    private static string? ReadNullableText(DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetString(column);
 }

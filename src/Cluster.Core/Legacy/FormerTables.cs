@@ -2,10 +2,12 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>The tables that stay behind when the classic engine's rooms are taken over.</summary>
+/// <summary>The classic engine's tables, which remain in the database after its rooms have been taken over.</summary>
 internal static class FormerTables
 {
-    /// <summary>Those that refer to others come first.</summary>
+    /// <summary>
+    /// The table names in an order in which they can be dropped: tables that refer to others come first.
+    /// </summary>
     private static readonly string[] s_names =
     [
         "journal",
@@ -21,17 +23,21 @@ internal static class FormerTables
         "schema_version",
     ];
 
-    /// <summary>Says that they still hold messages, and how to drop them; empty if they are gone, or never were there.</summary>
+    /// <summary>
+    /// Returns a note that the tables still hold messages, and how to drop them. Returns an empty string if they do not
+    /// exist or were not taken over.
+    /// </summary>
     public static async Task<string> AdviceAsync(StoreSession db, StoreAddress store)
     {
-        var there = s_names.Intersect(await Migrations.TablesAsync(db, store).ConfigureAwait(false)).ToList();
+        var existing = s_names.Intersect(await Migrations.TablesAsync(db, store).ConfigureAwait(false)).ToList();
         if (
-            !there.Contains("journal")
+            !existing.Contains("journal")
             || await db.CountAsync($"SELECT count(*) FROM {store.Table("ac_taken_over")}").ConfigureAwait(false) == 0
         )
             return "";
-        var drops = string.Join(' ', there.Select(name => $"DROP TABLE {store.Table(name)};"));
-        return $"The tables of the classic engine still hold the messages from before the upgrade. If you no longer need that engine, run: {drops}"
+        var drops = string.Join(' ', existing.Select(name => $"DROP TABLE {store.Table(name)};"));
+        return "The tables of the classic engine still hold the messages from before the upgrade. "
+            + $"If you no longer need that engine, run: {drops}"
             + FormerStore.At(store, db).CleanUp;
     }
 }

@@ -3,25 +3,36 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Makes of an entity of the former engine, event by event, what its heir here recovers from. Knows no store.</summary>
+/// <summary>
+/// Converts one entity of the classic engine, event by event, into the events and the snapshot from which its successor
+/// here recovers. It does not access the database.
+/// </summary>
 internal interface IFormerEntity
 {
-    /// <summary>Comes first where the beginning of the history is gone.</summary>
-    /// <exception cref="InvalidDataException">It cannot be read.</exception>
+    /// <summary>
+    /// Sets the initial state. It is called before the first event if the beginning of the history has been deleted.
+    /// </summary>
+    /// <exception cref="InvalidDataException">The snapshot cannot be read.</exception>
     void Begin(FormerSnapshot snapshot);
 
-    /// <summary>Takes the next event, and returns it as the heir's journal keeps it.</summary>
-    /// <exception cref="InvalidDataException">It cannot be read, or does not fit those before it.</exception>
+    /// <summary>Applies the next event, and returns it in the format of the successor's journal.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The event cannot be read, or is inconsistent with the earlier ones.
+    /// </exception>
     KeptMessage Take(FormerRow row);
 
-    /// <summary>All that was taken, as the heir's snapshot.</summary>
-    /// <exception cref="InvalidDataException">It is not what the former engine told its clients.</exception>
+    /// <summary>Returns the successor's snapshot after all events.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The state differs from what the classic engine replied to its clients.
+    /// </exception>
     KeptMessage Save();
 
-    /// <summary>What else is to be written once it was saved.</summary>
-    /// <param name="id">Under which its journal is kept.</param>
+    /// <summary>
+    /// Returns the statements for the entity's rows in other tables. Call it after <see cref="Save"/>.
+    /// </summary>
+    /// <param name="id">The successor's persistence id.</param>
     IReadOnlyList<StoreStatement> Beside(string id);
 }
 
-/// <summary>A message as <see cref="WireSerializer"/> writes it.</summary>
+/// <summary>A message in the serialized form that <see cref="WireSerializer"/> writes.</summary>
 internal readonly record struct KeptMessage(string Manifest, byte[] Bytes);

@@ -3,20 +3,25 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Writes rows into our journal and snapshots, many at once, as Akka's plugin would one by one.</summary>
+/// <summary>
+/// Writes rows to our journal and snapshot tables in bulk, in the same format in which Akka's persistence plugin would
+/// write them one by one.
+/// </summary>
 internal abstract class KeptRows(StoreAddress store)
 {
-    private const string Events = "persistence_id, sequence_number, created, identifier, manifest, message, deleted";
-    private const string Snapshots = "persistence_id, sequence_number, created, serializer_id, manifest, snapshot";
+    private const string EventColumns =
+        "persistence_id, sequence_number, created, identifier, manifest, message, deleted";
+    private const string SnapshotColumns =
+        "persistence_id, sequence_number, created, serializer_id, manifest, snapshot";
 
     public static KeptRows At(StoreAddress store, StoreSession db) =>
         store.IsPostgres ? new PostgresKeptRows(store, db) : new SqliteKeptRows(store, db);
 
     public Task AddEventsAsync(IReadOnlyCollection<KeptRow> rows) =>
-        AddAsync(store.Table(JournalSchema.Journal), Events, rows, hasDeleted: true);
+        AddAsync(store.Table(JournalSchema.Journal), EventColumns, rows, hasDeletedColumn: true);
 
     public Task AddSnapshotsAsync(IReadOnlyCollection<KeptRow> rows) =>
-        AddAsync(store.Table(JournalSchema.Snapshots), Snapshots, rows, hasDeleted: false);
+        AddAsync(store.Table(JournalSchema.Snapshots), SnapshotColumns, rows, hasDeletedColumn: false);
 
     protected static long Ticks(long unixMs) => DateTime.UnixEpoch.Ticks + (unixMs * TimeSpan.TicksPerMillisecond);
 
@@ -24,9 +29,9 @@ internal abstract class KeptRows(StoreAddress store)
         string table,
         string columns,
         IReadOnlyCollection<KeptRow> rows,
-        bool hasDeleted
+        bool hasDeletedColumn
     );
 
-    private Task AddAsync(string table, string columns, IReadOnlyCollection<KeptRow> rows, bool hasDeleted) =>
-        rows.Count == 0 ? Task.CompletedTask : WriteAsync(table, columns, rows, hasDeleted);
+    private Task AddAsync(string table, string columns, IReadOnlyCollection<KeptRow> rows, bool hasDeletedColumn) =>
+        rows.Count == 0 ? Task.CompletedTask : WriteAsync(table, columns, rows, hasDeletedColumn);
 }

@@ -5,7 +5,9 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Takes over the rooms that the former engine left in the database.</summary>
+/// <summary>
+/// Takes over the rooms that the classic engine left in the database, while the node prepares its schema.
+/// </summary>
 internal sealed class LegacyFeature(NodeState node, ChatHost host) : NodeFeature
 {
     public static readonly IReadOnlyList<Migration> Tables = [new("take-over", 1, TakeOver.Statements)];

@@ -2,6 +2,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
+/// <summary>Accesses the classic engine's tables in PostgreSQL.</summary>
 internal sealed class PostgresFormerStore(StoreAddress store, StoreSession db) : FormerStore(store, db)
 {
     public override string CleanUp => "";
@@ -12,16 +13,19 @@ internal sealed class PostgresFormerStore(StoreAddress store, StoreSession db) :
 
     protected override string VersionQuery => $"SELECT version FROM {Table("schema_version")}";
 
-    /// <summary>Its nodes lock no files.</summary>
+    /// <summary>Reads the nodes without their lock files, because nodes on PostgreSQL lock no files.</summary>
     public override async Task<List<FormerMember>> MembersAsync() =>
         (await base.MembersAsync().ConfigureAwait(false)).ConvertAll(member => member with { LockPath = null });
 
     public override async Task<bool?> HoldsAsync(FormerMember member)
     {
-        // A free lock proves nothing by itself: after a restart of the server, no node has retaken its lock at once.
+        // A free lock proves nothing, because a node does not retake its lock immediately after a server restart.
         var isFree = await Db.ReadAsync(
                 row => row.GetBoolean(0),
-                $"SELECT pg_try_advisory_xact_lock(hashtextextended(uuid::text || '#' || @inc::text, 0)) FROM {Table("cluster")}",
+                $"""
+                SELECT pg_try_advisory_xact_lock(hashtextextended(uuid::text || '#' || @inc::text, 0))
+                FROM {Table("cluster")}
+                """,
                 ("inc", member.Inc)
             )
             .ConfigureAwait(false);
@@ -32,7 +36,10 @@ internal sealed class PostgresFormerStore(StoreAddress store, StoreSession db) :
 
     protected override async Task<bool> HasTablesAsync() =>
         await Db.CountAsync(
-                "SELECT count(*) FROM pg_tables WHERE schemaname=@schema AND tablename IN ('schema_version', 'cluster', 'member', 'shard', 'journal')",
+                """
+                SELECT count(*) FROM pg_tables
+                WHERE schemaname=@schema AND tablename IN ('schema_version', 'cluster', 'member', 'shard', 'journal')
+                """,
                 ("schema", Store.Schema)
             )
             .ConfigureAwait(false) == 5;

@@ -5,7 +5,7 @@ using NpgsqlTypes;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Sends the rows by a binary <c>COPY</c>.</summary>
+/// <summary>Writes the migrated rows to PostgreSQL with a binary <c>COPY</c>.</summary>
 internal sealed class PostgresKeptRows(StoreAddress store, StoreSession db) : KeptRows(store)
 {
     protected override async Task WriteAsync(

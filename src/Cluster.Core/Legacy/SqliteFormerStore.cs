@@ -2,6 +2,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
+/// <summary>Accesses the classic engine's tables in SQLite.</summary>
 internal sealed class SqliteFormerStore(StoreAddress store, StoreSession db) : FormerStore(store, db)
 {
     private const long ApplicationId = 0x41434C53; // "ACLS"
@@ -16,7 +17,10 @@ internal sealed class SqliteFormerStore(StoreAddress store, StoreSession db) : F
 
     public override Task<bool?> HoldsAsync(FormerMember member) => Task.FromResult<bool?>(member.HoldsLock());
 
-    /// <summary>All copied rows are in the write-ahead log, and the first message would wait until they are in the file.</summary>
+    /// <summary>
+    /// Runs a checkpoint. All copied rows are in the write-ahead log, and the first chat message would otherwise wait
+    /// until they have been moved to the database file.
+    /// </summary>
     public override async Task TakenOverAsync()
     {
         await using var command = Db.Connection.CreateCommand();

@@ -3,7 +3,7 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Runs one command again for each row.</summary>
+/// <summary>Writes the migrated rows to SQLite by executing one reused command for each row.</summary>
 internal sealed class SqliteKeptRows(StoreAddress store, StoreSession db) : KeptRows(store)
 {
     protected override async Task WriteAsync(
@@ -13,8 +13,12 @@ internal sealed class SqliteKeptRows(StoreAddress store, StoreSession db) : Kept
         bool hasDeleted
     )
     {
+        var deletedValue = hasDeleted ? ", 0" : "";
         await using var insert = db.Command(
-            $"INSERT INTO {table}({columns}) VALUES(@id, @seq, @created, {WireSerializer.Number}, @manifest, @bytes{(hasDeleted ? ", 0" : "")})",
+            $"""
+            INSERT INTO {table}({columns})
+            VALUES(@id, @seq, @created, {WireSerializer.Number}, @manifest, @bytes{deletedValue})
+            """,
             ("id", null),
             ("seq", null),
             ("created", null),
@@ -23,12 +27,11 @@ internal sealed class SqliteKeptRows(StoreAddress store, StoreSession db) : Kept
         );
         foreach (var row in rows)
         {
-            (insert.Parameters[0].Value, insert.Parameters[1].Value, insert.Parameters[2].Value) = (
-                row.Id,
-                row.Seq,
-                Ticks(row.AtUnixMs)
-            );
-            (insert.Parameters[3].Value, insert.Parameters[4].Value) = (row.Message.Manifest, row.Message.Bytes);
+            insert.Parameters[0].Value = row.Id;
+            insert.Parameters[1].Value = row.Seq;
+            insert.Parameters[2].Value = Ticks(row.AtUnixMs);
+            insert.Parameters[3].Value = row.Message.Manifest;
+            insert.Parameters[4].Value = row.Message.Bytes;
             await insert.ExecuteNonQueryAsync().ConfigureAwait(false);
         }
     }

@@ -2,27 +2,31 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Legacy;
 
-/// <summary>Log lines of a take-over, ids 1100 to 1109.</summary>
+/// <summary>The log messages of <see cref="TakeOver"/>, with the ids 1100 to 1109.</summary>
 internal static partial class TakeOverLog
 {
     [LoggerMessage(
         1101,
         LogLevel.Information,
-        "Migrating the classic engine's database: {Events:N0} of {Total:N0} events"
+        "Migrating the classic engine's database: {Events:N0} of {Total:N0} events",
+        EventName = "TakesOver"
     )]
     public static partial void TakesOver(this ILogger log, long events, long total);
 
     [LoggerMessage(
         1102,
         LogLevel.Information,
-        "{Rooms:N0} rooms with {Events:N0} events migrated from the classic engine's database in {Seconds:0.0} s; that data is unchanged and will not receive new messages"
+        "{Rooms:N0} rooms with {Events:N0} events migrated from the classic engine's database in {Seconds:0.0} s; "
+            + "that data is unchanged and will not receive new messages",
+        EventName = "TakenOver"
     )]
     public static partial void TakenOver(this ILogger log, long rooms, long events, double seconds);
 
     [LoggerMessage(
         1103,
         LogLevel.Warning,
-        "Left in the classic engine's database: {What}. The classic engine can still read them there"
+        "Left in the classic engine's database: {What}. The classic engine can still read them there",
+        EventName = "Left"
     )]
     public static partial void Left(this ILogger log, string what);
 

@@ -2,42 +2,56 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>Asks the index which messages may match one query. One call at a time.</summary>
-/// <param name="tables">The index.</param>
-/// <param name="reader">Reads it.</param>
-/// <param name="keys">Of the query.</param>
+/// <summary>Looks up in the search index which messages may match one query. Not thread-safe.</summary>
+/// <param name="tables">The index tables.</param>
+/// <param name="reader">Reads those tables.</param>
+/// <param name="keys">The query's <see cref="SearchKeys"/>.</param>
 /// <param name="rooms">The keys of the rooms that are searched.</param>
 internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<uint> keys, HashSet<uint> rooms)
 {
-    /// <summary>For so few messages the journal tells their rooms sooner than the segment's large part does.</summary>
-    private const int FewMax = 32;
+    /// <summary>
+    /// Up to this number of candidates in a segment, filtering by room in the journal is faster than reading the
+    /// segment's large part with the rooms.
+    /// </summary>
+    private const int MaxCandidatesWithoutRoomFilter = 32;
 
-    /// <summary>For so few messages the journal tells whether they match sooner than a further key does.</summary>
-    private const int CheckedMax = 2;
+    /// <summary>
+    /// Up to this number of candidates in a segment, checking them in the journal is faster than reading the list of
+    /// another key.
+    /// </summary>
+    private const int MaxCandidatesWithoutNextKey = 2;
 
-    /// <summary>All keys are read in so many positions, to learn which of them are rare.</summary>
+    /// <summary>
+    /// For this many journal positions, the lists of all keys are read, to learn which keys are rare.
+    /// </summary>
     private const int SampledPositions = 16_384;
 
-    /// <summary>The bytes of each key's lists in the sample.</summary>
-    private readonly Dictionary<uint, long> _bytes = keys.Distinct().ToDictionary(key => key, _ => 0L);
+    /// <summary>After the sample, the lists of this many keys are read with one query.</summary>
+    private const int KeysPerQuery = 2;
 
-    private long _sampled;
+    /// <summary>The total size of each key's lists in the sample. A smaller size means a rarer key.</summary>
+    private readonly Dictionary<uint, long> _sampledBytes = keys.Distinct().ToDictionary(key => key, _ => 0L);
 
-    /// <summary>The positions of candidates in some segments, the newest first.</summary>
-    /// <param name="segments">The newest first.</param>
-    /// <exception cref="IndexChangedException">One of them was replaced.</exception>
+    private long _scannedPositions;
+
+    /// <summary>
+    /// Returns the journal positions of the messages in the segments that may match, the newest first. Messages that
+    /// were edited since their segment was built are always included.
+    /// </summary>
+    /// <param name="segments">The segments, the newest first.</param>
+    /// <exception cref="IndexChangedException">One of the segments was replaced.</exception>
     public async Task<List<long>> CandidatesAsync(List<Segment> segments)
     {
-        // Before the parts: if a rebuild clears these rows later, the parts are either still there, or found missing.
+        // The edits are read before the parts. If a rebuild clears the edits later, the old parts are either still
+        // there or are found to be missing. The query returns -1 if a segment is no longer live.
+        var segmentIds = string.Join(',', segments.Select(segment => segment.Id));
         var edited = await reader
             .ReadAsync(
                 new StoreStatement(
                     $"""
                     SELECT position FROM {tables.Edits} WHERE position > @after AND position <= @last
-                    UNION ALL SELECT -1 WHERE (SELECT count(*) FROM {tables.Segments} WHERE live = 1 AND id IN ({string.Join(
-                        ',',
-                        segments.Select(s => s.Id)
-                    )})) < @count
+                    UNION ALL SELECT -1
+                    WHERE (SELECT count(*) FROM {tables.Segments} WHERE live = 1 AND id IN ({segmentIds})) < @count
                     """,
                     ("after", segments[^1].After),
                     ("last", segments[0].Last),
@@ -49,10 +63,13 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
         if (edited.Contains(-1))
             throw new IndexChangedException();
 
-        var matching = await WithKeysAsync(segments).ConfigureAwait(false);
-        var many = segments.FindAll(segment => matching[segment] is not { Count: <= FewMax });
-        var parts = await PartsAsync(many.Select(segment => segment.RowOf(Segment.RoomsPart))).ConfigureAwait(false);
-        foreach (var segment in many)
+        var matching = await MatchKeysAsync(segments).ConfigureAwait(false);
+        var needRoomFilter = segments.FindAll(segment =>
+            matching[segment] is not { Count: <= MaxCandidatesWithoutRoomFilter }
+        );
+        var parts = await ReadPartsAsync(needRoomFilter.Select(segment => segment.RowOf(Segment.RoomsPart)))
+            .ConfigureAwait(false);
+        foreach (var segment in needRoomFilter)
             matching[segment] = Postings.InAny(parts[segment.RowOf(Segment.RoomsPart)], rooms, matching[segment]);
 
         return
@@ -66,33 +83,35 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
 
     private static long RowOf(Segment segment, uint key) => segment.RowOf(Segment.PartOf(key, segment.Parts));
 
-    /// <summary>The offsets in each segment that have the keys; null, for all, if there are no keys.</summary>
-    /// <remarks>The rarest keys come first, and leave few segments in which the long lists of the others must be read.</remarks>
-    private async Task<Dictionary<Segment, List<long>?>> WithKeysAsync(List<Segment> segments)
+    /// <summary>
+    /// Returns, for each segment, the offsets of the messages that have the keys. Null means all offsets, and occurs if
+    /// the query has no keys.
+    /// </summary>
+    /// <remarks>
+    /// The rarest keys are read first. They leave few segments in which the long lists of the other keys must be read.
+    /// </remarks>
+    private async Task<Dictionary<Segment, List<long>?>> MatchKeysAsync(List<Segment> segments)
     {
         var matching = segments.ToDictionary(segment => segment, _ => (List<long>?)null);
-        var isSample = _sampled < SampledPositions;
-        _sampled += segments[0].Last - segments[^1].After;
-        foreach (
-            var some in _bytes
-                .OrderBy(key => key.Value)
-                .Select(key => key.Key)
-                .ToList()
-                .Chunk(isSample ? int.MaxValue : 2)
-        )
+        var isSample = _scannedPositions < SampledPositions;
+        _scannedPositions += segments[0].Last - segments[^1].After;
+        var rarestFirst = _sampledBytes.OrderBy(key => key.Value).Select(key => key.Key).ToList();
+        foreach (var keyBatch in rarestFirst.Chunk(isSample ? int.MaxValue : KeysPerQuery))
         {
-            var open = segments.FindAll(segment => matching[segment] is not { Count: <= CheckedMax });
-            var parts = await PartsAsync(open.SelectMany(segment => some.Select(key => RowOf(segment, key))))
-                .ConfigureAwait(false);
-            foreach (var segment in open)
-            {
-                foreach (
-                    var (key, list) in some.Select(key => (key, Postings.Find(parts[RowOf(segment, key)], key)))
-                        .OrderBy(found => found.Item2.Length)
+            var undecided = segments.FindAll(segment =>
+                matching[segment] is not { Count: <= MaxCandidatesWithoutNextKey }
+            );
+            var parts = await ReadPartsAsync(
+                    undecided.SelectMany(segment => keyBatch.Select(key => RowOf(segment, key)))
                 )
+                .ConfigureAwait(false);
+            foreach (var segment in undecided)
+            {
+                var lists = keyBatch.Select(key => (Key: key, List: Postings.Find(parts[RowOf(segment, key)], key)));
+                foreach (var (key, list) in lists.OrderBy(found => found.List.Length))
                 {
                     if (isSample)
-                        _bytes[key] += list.Length;
+                        _sampledBytes[key] += list.Length;
                     matching[segment] = Postings.Narrow(matching[segment], list.Span);
                 }
             }
@@ -101,7 +120,7 @@ internal sealed class IndexLookup(IndexTables tables, StoreReader reader, List<u
         return matching;
     }
 
-    private async Task<Dictionary<long, byte[]>> PartsAsync(IEnumerable<long> wanted)
+    private async Task<Dictionary<long, byte[]>> ReadPartsAsync(IEnumerable<long> wanted)
     {
         var ids = wanted.ToHashSet();
         if (ids.Count == 0)

@@ -1,41 +1,60 @@
 namespace ActorCluster.Search;
 
-/// <summary>The sizes and times of the index. Sizes are in positions of the journal.</summary>
+/// <summary>
+/// The size limits and intervals of the search index. Segment sizes are counted in journal positions.
+/// </summary>
 internal sealed record IndexSizes
 {
-    /// <summary>So many new events make a small segment. A search reads the newer ones from the journal.</summary>
+    /// <summary>
+    /// The number of new events from which a small segment is built. A search reads newer events from the journal.
+    /// </summary>
     public int Small { get; init; } = 2_048;
 
-    /// <summary>Small segments are merged into one of this size.</summary>
+    /// <summary>The size of the full segment into which small segments are merged.</summary>
     public int Full { get; init; } = 65_536;
 
-    /// <summary>A segment of long messages is full sooner. This bounds the memory of building it.</summary>
+    /// <summary>
+    /// The size in bytes at which a segment of long messages is full early. It bounds the memory for building one.
+    /// </summary>
     public int BytesMax { get; init; } = 8 << 20;
 
-    /// <summary>With more events than this outside the index, a search does without it.</summary>
+    /// <summary>
+    /// If more events than this are not indexed yet, a search does not use the index.
+    /// </summary>
     public int BacklogMax { get; init; } = 131_072;
 
-    /// <summary>A search reads no more messages than this for one page.</summary>
+    /// <summary>The most messages that a search reads for one page.</summary>
     public int ReadsMax { get; init; } = 50_000;
 
+    /// <summary>How often the indexer checks the journal for new events.</summary>
     public TimeSpan LookEvery { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>From an edit or deletion until its segment is rebuilt, so that several changes share the work.</summary>
+    /// <summary>
+    /// The delay between an edit or deletion and the rebuild of its segment, so that several changes share one rebuild.
+    /// </summary>
     public TimeSpan RebuildAfter { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>One segment is compared with the journal so often, because the retention leaves no event.</summary>
+    /// <summary>
+    /// How often one segment is compared with the journal. The retention deletes messages without writing an event, so
+    /// only a comparison detects that.
+    /// </summary>
     public TimeSpan CompareEvery { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The range to index next, with the small segments that it replaces; null while there is too little.</summary>
-    /// <param name="segments">The oldest first.</param>
-    /// <param name="settled">No row can appear up to this position.</param>
+    /// <summary>
+    /// Returns the position after which to index next, and the small segments that the new segment replaces. Returns
+    /// null while there are too few new events.
+    /// </summary>
+    /// <param name="segments">The live segments, the oldest first.</param>
+    /// <param name="settled">The position up to which no further row can appear.</param>
     public (long After, List<Segment> Replaced, bool IsFull)? Next(List<Segment> segments, long settled)
     {
         var small = segments[(segments.FindLastIndex(segment => segment.IsFull) + 1)..];
         var indexed = segments.Count > 0 ? segments[^1].Last : 0;
-        var merged = small.Count > 0 ? small[0].After : indexed;
-        return settled - merged >= Full ? (merged, small, true)
-            : settled - indexed >= Small ? (indexed, [], false)
-            : null;
+        var mergeStart = small.Count > 0 ? small[0].After : indexed;
+        if (settled - mergeStart >= Full)
+            return (mergeStart, small, true);
+        if (settled - indexed >= Small)
+            return (indexed, [], false);
+        return null;
     }
 }

@@ -2,47 +2,74 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>The tables of the search index. They are plain tables, so backups, restores and moves between databases carry them along.</summary>
-/// <remarks>Other keys or another folding need new tables, so that no release reads segments that it did not define.</remarks>
+/// <summary>
+/// Names and creates the tables of the search index. They are plain tables, so backups, restores and moves between
+/// databases include them.
+/// </summary>
+/// <remarks>
+/// A change to <see cref="SearchKeys"/> or <see cref="TextFold"/> needs new tables, so that no release reads segments
+/// in a format that it does not know.
+/// </remarks>
 internal sealed class IndexTables(StoreAddress store)
 {
-    /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt now.</summary>
+    /// <summary>The <c>rebuild_at</c> value of a segment that must be rebuilt immediately.</summary>
     public const int AtOnce = 1;
 
-    /// <summary>The <c>rebuild_at</c> of a segment that is to be rebuilt when the running erasure has passed all rows.</summary>
-    /// <remarks>It is text because a number would get the minus sign of the node's culture, which may not be SQL's.</remarks>
+    /// <summary>
+    /// The <c>rebuild_at</c> value of a segment that is on hold: it is rebuilt once the running erasure has processed
+    /// all rows.
+    /// </summary>
+    /// <remarks>
+    /// It is a string because a number would be formatted with the minus sign of the node's culture, which may not be
+    /// valid SQL.
+    /// </remarks>
     public const string Held = "-1";
 
-    /// <summary>One row: <c>version</c> fences writers, and <c>seen</c> is the position up to which edits and deletions are noted.</summary>
+    /// <summary>
+    /// A table with one row. Its <c>version</c> fences concurrent writers, and <c>seen</c> is the journal position up
+    /// to which edits and deletions have been recorded.
+    /// </summary>
     public string State { get; private init; } = store.Table("ac_search2_state");
 
-    /// <summary>A segment that is not <c>live</c> is being written, or was replaced.</summary>
+    /// <summary>
+    /// The table of segments. A segment that is not <c>live</c> is still being written, or was replaced.
+    /// </summary>
     public string Segments { get; private init; } = store.Table("ac_search2_segment");
 
+    /// <summary>The table with the segments' parts, which hold the <see cref="Postings"/>.</summary>
     public string Parts { get; private init; } = store.Table("ac_search2_part");
 
-    /// <summary>The positions of messages that were edited since their segment was built.</summary>
+    /// <summary>The table with the positions of messages that were edited since their segment was built.</summary>
     public string Edits { get; private init; } = store.Table("ac_search2_edit");
 
     public IReadOnlyList<string> Statements =>
         [
-            $"CREATE TABLE IF NOT EXISTS {State}(one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {State}(
+                    one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)
+                """,
             $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
             $"""
                 CREATE TABLE IF NOT EXISTS {Segments}(
-                    id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL, last_position BIGINT NOT NULL, parts INTEGER NOT NULL,
-                    messages BIGINT NOT NULL, oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL, rebuild_at BIGINT NOT NULL)
+                    id BIGINT PRIMARY KEY, live INTEGER NOT NULL, after_position BIGINT NOT NULL,
+                    last_position BIGINT NOT NULL, parts INTEGER NOT NULL, messages BIGINT NOT NULL,
+                    oldest BIGINT NOT NULL, newest BIGINT NOT NULL, is_full INTEGER NOT NULL,
+                    rebuild_at BIGINT NOT NULL)
                 """,
-            $"CREATE TABLE IF NOT EXISTS {Parts}(id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)",
+            $"""
+                CREATE TABLE IF NOT EXISTS {Parts}(
+                    id {store.Sql.BigIntType} PRIMARY KEY, data {store.Sql.BlobType} NOT NULL)
+                """,
             $"CREATE TABLE IF NOT EXISTS {Edits}(position {store.Sql.BigIntType} PRIMARY KEY)",
         ];
 
-    /// <summary>The live segments, the oldest first.</summary>
+    /// <summary>Reads the live segments, the oldest first.</summary>
     public Task<List<Segment>> LiveAsync(StoreReader reader) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"""
-                SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full, rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
+                SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full,
+                    rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
                 FROM {Segments} WHERE live = 1 ORDER BY after_position
                 """
             ),
@@ -57,48 +84,37 @@ internal sealed class IndexTables(StoreAddress store)
             }
         );
 
-    /// <summary>Marks the segments of a range in both indexes, and what replaces them.</summary>
-    /// <remarks>Beyond an index it fences off a segment that is being built.</remarks>
+    /// <summary>
+    /// Returns the statements that put the segments of a range of journal positions on hold, in this index and in that
+    /// of 0.2.1. Segments that replace them inherit the hold.
+    /// </summary>
+    /// <remarks>
+    /// If the range reaches beyond an index, the version is raised, which fences off a segment that is being built.
+    /// </remarks>
     public StoreStatement[] Hold(long first, long last) =>
-        [
-            .. Both.SelectMany(index =>
-                (StoreStatement[])
-                    [
-                        new(
-                            $"""
-                            UPDATE {index.State} SET version = version +
-                                CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {index.Segments} WHERE live = 1) THEN 1 ELSE 0 END
-                            """,
-                            ("last", last)
-                        ),
-                        new(
-                            $"UPDATE {index.Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
-                            ("first", first),
-                            ("last", last)
-                        ),
-                    ]
-            ),
-        ];
+        [.. CurrentAndPrevious.SelectMany(index => index.HoldStatements(first, last))];
 
-    /// <summary>Has the marked segments rebuilt now, and fences off one that is being built from the rows as they were.</summary>
-    public StoreStatement[] Release =>
-        [
-            .. Both.SelectMany(index =>
-                (StoreStatement[])
-                    [
-                        new($"UPDATE {index.State} SET version = version + 1"),
-                        new($"UPDATE {index.Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
-                    ]
-            ),
-        ];
+    /// <summary>
+    /// The statements that flag the segments on hold for an immediate rebuild, and fence off a segment that is being
+    /// built from the rows as they were before the erasure.
+    /// </summary>
+    public StoreStatement[] Release => [.. CurrentAndPrevious.SelectMany(index => index.ReleaseStatements())];
 
-    /// <summary>Counts the segments of both indexes that <see cref="Release"/> has marked and that are still stored.</summary>
+    /// <summary>
+    /// The query that counts, in both indexes, the segments that <see cref="Release"/> has flagged and that are still
+    /// stored.
+    /// </summary>
     public string CountOutdated =>
-        $"SELECT {string.Join(" + ", Both.Select(index => $"(SELECT count(*) FROM {index.Segments} WHERE rebuild_at = {AtOnce})"))}";
+        $"SELECT {string.Join(" + ", CurrentAndPrevious.Select(index => index.OutdatedCount))}";
 
-    private IndexTables[] Both => [new(store), Former(store)];
+    private string OutdatedCount => $"(SELECT count(*) FROM {Segments} WHERE rebuild_at = {AtOnce})";
 
-    /// <summary>The index of 0.2.1, which folds text differently. Only its nodes read and build it.</summary>
+    private IndexTables[] CurrentAndPrevious => [new(store), Former(store)];
+
+    /// <summary>
+    /// Returns the tables of the index of 0.2.1, which folds text differently. Only nodes of that release read and
+    /// build it.
+    /// </summary>
     public static IndexTables Former(StoreAddress store) =>
         new(store)
         {
@@ -107,4 +123,27 @@ internal sealed class IndexTables(StoreAddress store)
             Parts = store.Table("ac_search_part"),
             Edits = store.Table("ac_search_edit"),
         };
+
+    private StoreStatement[] HoldStatements(long first, long last) =>
+        [
+            new(
+                $"""
+                UPDATE {State} SET version = version +
+                    CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1)
+                    THEN 1 ELSE 0 END
+                """,
+                ("last", last)
+            ),
+            new(
+                $"UPDATE {Segments} SET rebuild_at = {Held} WHERE last_position >= @first AND after_position < @last",
+                ("first", first),
+                ("last", last)
+            ),
+        ];
+
+    private StoreStatement[] ReleaseStatements() =>
+        [
+            new($"UPDATE {State} SET version = version + 1"),
+            new($"UPDATE {Segments} SET rebuild_at = {AtOnce} WHERE rebuild_at = {Held}"),
+        ];
 }

@@ -2,20 +2,28 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>Changes the index in short transactions, so that messages hardly wait. One call at a time.</summary>
-/// <remarks>Each transaction checks the index's version. Calls throw <see cref="IndexChangedException"/> if another writer came between.</remarks>
+/// <summary>
+/// Changes the search index in short transactions, so that chat messages are barely delayed. Not thread-safe.
+/// </summary>
+/// <remarks>
+/// Each transaction checks and raises the index's version. Calls throw <see cref="IndexChangedException"/> if another
+/// writer has changed the index in the meantime.
+/// </remarks>
 internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsyncDisposable
 {
     private const int PartsPerCommit = 256;
 
     private readonly IndexTables _tables = tables;
-    private readonly StoreLine _line = new(store);
+    private readonly StoreLine _connection = new(store);
     private long _version;
 
-    /// <summary>Reads the version that later calls expect. Returns the position up to which changes are noted.</summary>
+    /// <summary>
+    /// Reads the version that later calls expect. Returns the journal position up to which edits and deletions have
+    /// been recorded.
+    /// </summary>
     public async Task<long> LoadAsync()
     {
-        var state = await _line
+        var state = await _connection
             .ReadAsync(db =>
                 db.ReadAsync(
                     row => (Version: row.GetInt64(0), Seen: row.GetInt64(1)),
@@ -27,10 +35,15 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         return state[0].Seen;
     }
 
-    /// <summary>Notes edits and deletions of messages, all of which happened up to <paramref name="seen"/>.</summary>
+    /// <summary>
+    /// Schedules the rebuild of the segments with edited or deleted messages, and records that all changes up to
+    /// <paramref name="seen"/> have been handled.
+    /// </summary>
     public Task NoteAsync(IEnumerable<(long Position, bool IsEdit)> changes, long seen, TimeSpan rebuildAfter) =>
         CommitAsync([
-            .. changes.SelectMany(change => Note(change.Position, change.IsEdit, (long)rebuildAfter.TotalMilliseconds)),
+            .. changes.SelectMany(change =>
+                RecordChange(change.Position, change.IsEdit, (long)rebuildAfter.TotalMilliseconds)
+            ),
             new($"UPDATE {_tables.State} SET seen = @seen", ("seen", seen)),
         ]);
 
@@ -39,7 +52,10 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     {
         await CommitAsync([
                 new(
-                    $"INSERT INTO {_tables.Segments} VALUES(@id, 0, @after, @last, @parts, @messages, @oldest, @newest, @full, 0)",
+                    $"""
+                    INSERT INTO {_tables.Segments}
+                    VALUES(@id, 0, @after, @last, @parts, @messages, @oldest, @newest, @full, 0)
+                    """,
                     ("id", segment.Id),
                     ("after", segment.After),
                     ("last", segment.Last),
@@ -52,9 +68,9 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
             ])
             .ConfigureAwait(false);
         var insert = $"INSERT INTO {_tables.Parts} VALUES(@id, @data)";
-        foreach (var some in parts.Index().Chunk(PartsPerCommit))
+        foreach (var batch in parts.Index().Chunk(PartsPerCommit))
             await CommitAsync(
-                    some.Select(part => new StoreStatement(
+                    batch.Select(part => new StoreStatement(
                         insert,
                         ("id", segment.RowOf(part.Index)),
                         ("data", part.Item)
@@ -63,10 +79,10 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
                 .ConfigureAwait(false);
     }
 
-    /// <summary>No segment has had it, since each write raises the version.</summary>
+    /// <summary>An id that no segment has ever had, because each write raises the version.</summary>
     public long NextId => _version + 1;
 
-    /// <summary>Puts written segments in the place of others.</summary>
+    /// <summary>Atomically makes written segments live in place of others.</summary>
     public Task ReplaceAsync(IEnumerable<Segment> replaced, IEnumerable<Segment> written, long seen) =>
         CommitAsync([
             .. replaced.SelectMany(old =>
@@ -97,7 +113,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     /// <summary>Deletes the segments that were replaced, or that a writer left unfinished.</summary>
     public async Task TidyAsync(CancellationToken stop)
     {
-        var dead = await _line
+        var unused = await _connection
             .ReadAsync(db =>
                 db.ReadAsync(
                     row => new Segment(row.GetInt64(0), 0, 0) { Parts = row.GetInt32(1) },
@@ -105,7 +121,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
                 )
             )
             .ConfigureAwait(false);
-        foreach (var segment in dead)
+        foreach (var segment in unused)
         {
             for (var left = segment.Parts; left > 0; left -= PartsPerCommit)
             {
@@ -138,9 +154,12 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         await TidyAsync(stop).ConfigureAwait(false);
     }
 
+    /// <summary>
+    /// Runs the statements in one transaction, provided that the index still has the expected version.
+    /// </summary>
     public async Task CommitAsync(IEnumerable<StoreStatement> statements)
     {
-        await _line
+        await _connection
             .TransactAsync(async db =>
             {
                 var fence = $"UPDATE {_tables.State} SET version = version + 1 WHERE version = @version";
@@ -152,9 +171,9 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         _version++;
     }
 
-    public ValueTask DisposeAsync() => _line.DisposeAsync();
+    public ValueTask DisposeAsync() => _connection.DisposeAsync();
 
-    private IEnumerable<StoreStatement> Note(long position, bool isEdit, long afterMs)
+    private IEnumerable<StoreStatement> RecordChange(long position, bool isEdit, long afterMs)
     {
         yield return new(
             $"""
@@ -172,5 +191,5 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
     }
 }
 
-/// <summary>The index is no longer as it was read. Read it again.</summary>
+/// <summary>The search index has changed since it was read, so the caller must read it again.</summary>
 internal sealed class IndexChangedException : Exception;

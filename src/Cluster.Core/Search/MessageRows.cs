@@ -6,41 +6,49 @@ using Google.Protobuf;
 
 namespace ActorCluster.Search;
 
-/// <summary>A message as the journal has it.</summary>
-/// <param name="Position">Its <c>ordering</c>.</param>
-/// <param name="Id">Of its room's journal.</param>
-/// <param name="Seq">Its sequence number there.</param>
-/// <param name="Stored">Null if it is damaged, which must not keep others from being found.</param>
+/// <summary>A message's row in the journal.</summary>
+/// <param name="Position">The row's position, which is its <c>ordering</c> column.</param>
+/// <param name="Id">The persistence id of the room.</param>
+/// <param name="Seq">The message's sequence number in the room.</param>
+/// <param name="Stored">
+/// The event, or null if it is damaged. A damaged row must not keep other messages from being found.
+/// </param>
 internal readonly record struct MessageRow(long Position, string Id, long Seq, StoredEvent? Stored);
 
-/// <summary>Reads the journal for searches and for the index. Thread-safe. Calls throw <see cref="DbException"/> if the database fails.</summary>
+/// <summary>
+/// Reads the journal for searches and for the index. Thread-safe. Calls throw <see cref="DbException"/> if the database
+/// fails.
+/// </summary>
 internal sealed class MessageRows(StoreAddress store, StoreReader reader)
 {
     private const string IsMessage = $"manifest = '{RoomWire.Message}' AND NOT deleted";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
-    /// <summary>Hands over the messages that meet a condition, until <paramref name="take"/> returns false.</summary>
+    /// <summary>
+    /// Passes each message that meets an SQL condition to <paramref name="take"/> until that returns false. Returns
+    /// true if all rows were passed without that happening.
+    /// </summary>
     public Task<bool> VisitAsync(string conditionAndOrder, (string, object)[] values, Func<MessageRow, bool> take) =>
         reader.RunAsync(
             new StoreStatement(
-                $"SELECT ordering, persistence_id, sequence_number, message FROM {_journal} WHERE {IsMessage} AND {conditionAndOrder}",
+                $"""
+                SELECT ordering, persistence_id, sequence_number, message FROM {_journal}
+                WHERE {IsMessage} AND {conditionAndOrder}
+                """,
                 values
             ),
             async rows =>
             {
                 while (await rows.ReadAsync().ConfigureAwait(false))
                 {
-                    if (
-                        !take(
-                            new MessageRow(
-                                rows.GetInt64(0),
-                                rows.GetString(1),
-                                rows.GetInt64(2),
-                                Parse(RoomWire.Message, rows, 3)
-                            )
-                        )
-                    )
+                    var row = new MessageRow(
+                        rows.GetInt64(0),
+                        rows.GetString(1),
+                        rows.GetInt64(2),
+                        Parse(RoomWire.Message, rows, 3)
+                    );
+                    if (!take(row))
                         return false;
                 }
 
@@ -48,36 +56,47 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
             }
         );
 
+    /// <summary>Counts the messages that the journal currently has in a segment's range.</summary>
     public Task<long> CountAsync(Segment segment) =>
-        NumberAsync(
+        ReadNumberAsync(
             $"SELECT count(*) FROM {_journal} WHERE ordering > @after AND ordering <= @last AND {IsMessage}",
             ("after", segment.After),
             ("last", segment.Last)
         );
 
-    /// <summary>The position of the newest row that stays; 0 for none.</summary>
-    public Task<long> HeadAsync() => NumberAsync(JournalPositions.Newest(store, RoomJournal.ProbePrefix));
+    /// <summary>
+    /// Returns the position of the newest row, ignoring the temporary rows of readiness probes, or 0 if there is none.
+    /// </summary>
+    public Task<long> HeadAsync() => ReadNumberAsync(JournalPositions.Newest(store, RoomJournal.ProbePrefix));
 
-    /// <summary>The position of the first row after another; 0 for none.</summary>
+    /// <summary>Returns the position of the first row after the given position, or 0 if there is none.</summary>
     public Task<long> NextAsync(long after) =>
-        NumberAsync($"SELECT min(ordering) FROM {_journal} WHERE ordering > @after", ("after", after));
+        ReadNumberAsync($"SELECT min(ordering) FROM {_journal} WHERE ordering > @after", ("after", after));
 
-    /// <summary>The position of a room's first event from a sequence number on; 0 for none.</summary>
+    /// <summary>
+    /// Returns the position of a room's first event with at least the given sequence number, or 0 if there is none.
+    /// </summary>
     public Task<long> PositionAsync(string id, long seq) =>
-        NumberAsync(
-            $"SELECT ordering FROM {_journal} WHERE persistence_id = @id AND sequence_number >= @seq ORDER BY sequence_number LIMIT 1",
+        ReadNumberAsync(
+            $"""
+            SELECT ordering FROM {_journal}
+            WHERE persistence_id = @id AND sequence_number >= @seq
+            ORDER BY sequence_number LIMIT 1
+            """,
             ("id", id),
             ("seq", seq)
         );
 
-    /// <summary>The positions of some events of a room, as far as they are still there.</summary>
+    /// <summary>Returns the positions of those of a room's events that still exist.</summary>
     public async Task<List<(long Seq, long Position)>> PositionsAsync(string id, IEnumerable<long> seqs)
     {
         List<(long, long)> found = [];
-        foreach (var some in seqs.Distinct().Chunk(1_000))
+        foreach (var batch in seqs.Distinct().Chunk(1_000))
         {
-            var sql =
-                $"SELECT sequence_number, ordering FROM {_journal} WHERE persistence_id = @id AND sequence_number IN ({string.Join(',', some)})";
+            var sql = $"""
+                SELECT sequence_number, ordering FROM {_journal}
+                WHERE persistence_id = @id AND sequence_number IN ({string.Join(',', batch)})
+                """;
             found.AddRange(
                 await reader
                     .ReadAsync(new StoreStatement(sql, ("id", id)), row => (row.GetInt64(0), row.GetInt64(1)))
@@ -88,13 +107,14 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
         return found;
     }
 
-    /// <summary>The edits and deletions in a range.</summary>
+    /// <summary>Reads the edits and deletions in a range of positions. The change is null for a damaged row.</summary>
     public Task<List<(string Id, ChangedEvent? Change)>> ChangesAsync(long after, long last) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"""
                 SELECT persistence_id, manifest, message FROM {_journal}
-                WHERE ordering > @after AND ordering <= @last AND manifest IN ('{RoomWire.Edited}', '{RoomWire.Deleted}') AND NOT deleted
+                WHERE ordering > @after AND ordering <= @last
+                    AND manifest IN ('{RoomWire.Edited}', '{RoomWire.Deleted}') AND NOT deleted
                 """,
                 ("after", after),
                 ("last", last)
@@ -114,7 +134,7 @@ internal sealed class MessageRows(StoreAddress store, StoreReader reader)
         }
     }
 
-    private async Task<long> NumberAsync(string sql, params (string, object)[] values) =>
+    private async Task<long> ReadNumberAsync(string sql, params (string, object)[] values) =>
         (
             await reader
                 .ReadAsync(new StoreStatement(sql, values), row => row.IsDBNull(0) ? 0 : row.GetInt64(0))

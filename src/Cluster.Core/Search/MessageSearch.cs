@@ -4,13 +4,19 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>Reads the newest messages from the journal, and for older ones those that the index names.</summary>
-/// <remarks>Every result is checked against the message as it reads now, so an outdated index never shows what it should not.</remarks>
+/// <summary>
+/// Searches messages. It reads the newest messages directly from the journal, and of the older ones only the candidates
+/// that the index lists.
+/// </summary>
+/// <remarks>
+/// Every result is checked against the message's current content, so an outdated index never reveals edited or deleted
+/// text.
+/// </remarks>
 internal sealed class MessageSearch : IMessageSearch
 {
-    private const int SegmentsAtOnce = 64;
-    private const int CandidatesAtOnce = 512;
-    private const int ConnectionsMax = 2;
+    private const int MaxSegmentsPerBatch = 64;
+    private const int MaxCandidatesPerBatch = 512;
+    private const int MaxConnections = 2;
 
     private readonly StoreAddress _store;
     private readonly RoomJournal _journal;
@@ -23,7 +29,7 @@ internal sealed class MessageSearch : IMessageSearch
     {
         _journal = journal;
         _store = journal.Store;
-        _reader = new StoreReader(_store, ConnectionsMax);
+        _reader = new StoreReader(_store, MaxConnections);
         _tables = new IndexTables(_store);
         _rows = new MessageRows(_store, _reader);
         _scan = new RoomScan(_rows, journal);
@@ -31,7 +37,10 @@ internal sealed class MessageSearch : IMessageSearch
 
     public IndexSizes Sizes { get; set; } = new();
 
-    /// <summary>The index is on, so a search of all rooms reads what it still lacks from the journal, however many pages that takes.</summary>
+    /// <summary>
+    /// Whether the index is enabled. A search of all rooms then reads the unindexed events from the journal, however
+    /// many pages that takes.
+    /// </summary>
     public bool ExpectsIndex { get; set; }
 
     public Task<MessagePage> InRoomsOfAsync(
@@ -48,7 +57,7 @@ internal sealed class MessageSearch : IMessageSearch
                 return new MessagePage([]);
             if (before == 0)
                 before = long.MaxValue;
-            return await ByIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before)
+            return await SearchWithIndexAsync(new PageCollector(query, readable, limit, Sizes.ReadsMax), before)
                 .ConfigureAwait(false)
                 ?? await _scan.InRoomsOfAsync(user, readable, query, before, limit).ConfigureAwait(false);
         });
@@ -58,7 +67,8 @@ internal sealed class MessageSearch : IMessageSearch
         {
             var id = RoomJournal.IdOf(room);
             from = Math.Max(from, query.ReplyTo);
-            // The position of the last event that may be read, and not of the next: the user may have been removed since.
+            // Start at the position of the last readable event instead of the next one, because the user may have been
+            // removed from the room since.
             if (
                 before - from > Sizes.Small
                 && await _rows.PositionAsync(id, before - 1).ConfigureAwait(false) is > 0 and var last
@@ -68,22 +78,27 @@ internal sealed class MessageSearch : IMessageSearch
                 {
                     IsOfOneRoom = true,
                 };
-                if (await ByIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
+                if (await SearchWithIndexAsync(page, last + 1).ConfigureAwait(false) is { } found)
                     return found with { Found = [.. found.Found.Where(hit => hit.Item.Seq < before)] };
             }
 
             return await _scan.InRoomAsync(room, query, before, from, limit, Sizes.ReadsMax).ConfigureAwait(false);
         });
 
-    /// <summary>Null if too much of the journal is not indexed, and the rooms are to be read one by one.</summary>
-    private async Task<MessagePage?> ByIndexAsync(PageCollector page, long before)
+    /// <summary>
+    /// Searches with the index. Returns null if too much of the journal is unindexed, and the caller must scan the
+    /// rooms one by one.
+    /// </summary>
+    private async Task<MessagePage?> SearchWithIndexAsync(PageCollector page, long before)
     {
-        const int AttemptsMax = 5;
-        for (var attempt = 0; attempt < AttemptsMax; attempt++)
+        const int MaxAttempts = 5;
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
             var indexed = segments.LastOrDefault()?.Last ?? 0;
             before = Math.Min(Math.Min(before, page.Reached), await _rows.HeadAsync().ConfigureAwait(false) + 1);
+
+            // First read the events that are newer than the index directly from the journal.
             var lowest = Math.Max(indexed + 1, before - Sizes.BacklogMax);
             var reachesIndex = lowest == indexed + 1;
             if (!reachesIndex && (page.IsOfOneRoom || !ExpectsIndex))
@@ -95,7 +110,7 @@ internal sealed class MessageSearch : IMessageSearch
                 return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
             try
             {
-                await InSegmentsAsync(page, segments, before).ConfigureAwait(false);
+                await SearchSegmentsAsync(page, segments, before).ConfigureAwait(false);
                 return page.Page;
             }
             catch (IndexChangedException)
@@ -104,10 +119,11 @@ internal sealed class MessageSearch : IMessageSearch
             }
         }
 
-        throw new HostException(HostFailure.Busy, "The search index is being rebuilt. Ask again.");
+        throw new HostException(HostFailure.Busy, "The search index is being rebuilt. Try again.");
     }
 
-    private async Task InSegmentsAsync(PageCollector page, List<Segment> all, long before)
+    /// <summary>Checks the candidates that the segments list, the newest first, until the page is complete.</summary>
+    private async Task SearchSegmentsAsync(PageCollector page, List<Segment> all, long before)
     {
         var query = page.Query;
         var segments = all.FindAll(segment =>
@@ -121,31 +137,41 @@ internal sealed class MessageSearch : IMessageSearch
             [.. page.Readable.Keys.Select(SearchKeys.OfRoom)]
         );
 
-        // Both grow, because a common word fills the page from the first few candidates, and a rare one needs all segments.
-        var checkedAtOnce = 32;
+        // Both batch sizes start small and grow. A common word fills the page from the first few candidates, while a
+        // rare word needs all segments.
+        var candidatesPerBatch = 32;
         for (
             int done = 0, count = 1;
             done < segments.Count && page.WantsMore;
-            done += count, count = Math.Min(4 * count, SegmentsAtOnce)
+            done += count, count = Math.Min(4 * count, MaxSegmentsPerBatch)
         )
         {
             var candidates = await lookup
                 .CandidatesAsync(segments[done..Math.Min(segments.Count, done + count)])
                 .ConfigureAwait(false);
             candidates.RemoveAll(position => position >= before);
-            for (var at = 0; at < candidates.Count && page.WantsMore; at += checkedAtOnce)
+            for (var at = 0; at < candidates.Count && page.WantsMore; at += candidatesPerBatch)
             {
-                checkedAtOnce = Math.Min(2 * checkedAtOnce, CandidatesAtOnce);
-                await CheckAsync(page, $"ordering IN ({string.Join(',', candidates.Skip(at).Take(checkedAtOnce))})")
+                candidatesPerBatch = Math.Min(2 * candidatesPerBatch, MaxCandidatesPerBatch);
+                await CheckAsync(
+                        page,
+                        $"ordering IN ({string.Join(',', candidates.Skip(at).Take(candidatesPerBatch))})"
+                    )
                     .ConfigureAwait(false);
             }
         }
     }
 
-    /// <summary>The concatenation keeps the database from reading whole rooms by their index.</summary>
+    /// <summary>
+    /// Passes the messages at some positions to the page. The concatenation in the SQL keeps the database from reading
+    /// whole rooms through their index.
+    /// </summary>
     private Task<bool> CheckAsync(PageCollector page, string positions) =>
         _rows.VisitAsync(
-            $"{positions} AND {_store.Sql.Among("(persistence_id || '')", "rooms")} AND created >= @oldest ORDER BY ordering DESC",
+            $"""
+            {positions} AND {_store.Sql.Among("(persistence_id || '')", "rooms")} AND created >= @oldest
+            ORDER BY ordering DESC
+            """,
             [("rooms", _store.Sql.List(page.Readable.Keys)), ("oldest", _journal.OldestTicks())],
             page.Take
         );

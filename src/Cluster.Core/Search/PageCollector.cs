@@ -2,12 +2,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
 
-/// <summary>Checks messages, the newest first, until a page is full or the search has read enough. Not thread-safe.</summary>
-/// <param name="query">What is looked for.</param>
-/// <param name="readable">By the id of each room's journal, the first sequence number that may be read.</param>
+/// <summary>
+/// Collects one page of search results. It checks messages, the newest first, until the page is full or the read limit
+/// is reached. Not thread-safe.
+/// </summary>
+/// <param name="query">The search criteria.</param>
+/// <param name="readable">The first sequence number that the user may read, by the persistence id of each room.</param>
 /// <param name="limit">The size of the page.</param>
-/// <param name="readsMax">The most messages that are checked.</param>
-internal sealed class PageCollector(MessageQuery query, Dictionary<string, long> readable, int limit, int readsMax)
+/// <param name="maxReads">The most messages to check.</param>
+internal sealed class PageCollector(MessageQuery query, Dictionary<string, long> readable, int limit, int maxReads)
 {
     private readonly List<SearchHit> _found = [];
     private MessageRow _last;
@@ -17,19 +20,27 @@ internal sealed class PageCollector(MessageQuery query, Dictionary<string, long>
 
     public IReadOnlyDictionary<string, long> Readable => readable;
 
-    /// <summary>Cursors are sequence numbers in one room, and otherwise positions of the journal.</summary>
+    /// <summary>
+    /// Whether one room is searched. Cursors are then sequence numbers, and otherwise journal positions.
+    /// </summary>
     public bool IsOfOneRoom { get; init; }
 
-    public bool WantsMore => _found.Count < limit && _reads < readsMax;
+    public bool WantsMore => _found.Count < limit && _reads < maxReads;
 
-    /// <summary>The position below which nothing was checked yet.</summary>
+    /// <summary>The position below which nothing has been checked yet.</summary>
     public long Reached => _reads > 0 ? _last.Position : long.MaxValue;
 
-    public MessagePage Page => new(_found, WantsMore || (IsOfOneRoom && _last.Seq <= readable[_last.Id]) ? 0 : Cursor);
+    public MessagePage Page => new(_found, IsLastPage ? 0 : Cursor);
+
+    /// <summary>
+    /// Whether the messages ran out before the page was complete, or the first readable message of a single room has
+    /// been reached.
+    /// </summary>
+    private bool IsLastPage => WantsMore || (IsOfOneRoom && _last.Seq <= readable[_last.Id]);
 
     private long Cursor => IsOfOneRoom ? _last.Seq : _last.Position;
 
-    /// <summary>Returns <see cref="WantsMore"/>.</summary>
+    /// <summary>Checks one message, and adds it to the page if it matches. Returns <see cref="WantsMore"/>.</summary>
     public bool Take(MessageRow row)
     {
         _reads++;

@@ -5,22 +5,25 @@ using System.Runtime.InteropServices;
 
 namespace ActorCluster.Search;
 
-/// <summary>The messages that have one key, as ascending offsets from the start of their segment.</summary>
+/// <summary>
+/// A posting list: the messages that have one search key, as ascending offsets from the start of their segment.
+/// </summary>
 /// <remarks>
-/// A stored format. A part is a sequence of lists: the key and the list's length in bytes, both 32 bits little-endian, then the distance
-/// of each offset from the one before as a varint.
+/// This is a stored format. A part of a <see cref="Segment"/> is a sequence of lists. Each list begins with the key and
+/// the list's length in bytes, both 32 bits little-endian. Then follows each offset's distance from the previous one,
+/// as a varint.
 /// </remarks>
 internal struct Postings
 {
     public const int HeadBytes = 8;
 
-    private const int VarintMax = 10;
+    private const int MaxVarintBytes = 10;
 
     private byte[]? _bytes;
     private int _length;
     private long _last;
 
-    /// <summary>The list of a key in a part; empty if it is not there.</summary>
+    /// <summary>Returns the list of a key in a part, or an empty list if the part does not have the key.</summary>
     public static ReadOnlyMemory<byte> Find(ReadOnlyMemory<byte> part, uint key)
     {
         while (!part.IsEmpty)
@@ -34,15 +37,17 @@ internal struct Postings
         return default;
     }
 
-    /// <summary>Keeps those of some ascending offsets that a list has too. Null stands for all offsets.</summary>
+    /// <summary>Intersects ascending offsets with a list, in place. Null stands for all offsets.</summary>
     public static List<long> Narrow(List<long>? offsets, ReadOnlySpan<byte> list)
     {
-        var (at, listed, kept) = (0, 0L, 0);
+        var at = 0;
+        var listed = 0L;
+        var kept = 0;
         if (offsets is null)
         {
             offsets = new(list.Length);
             while (at < list.Length)
-                offsets.Add(listed += Next(list, ref at));
+                offsets.Add(listed += ReadVarint(list, ref at));
             return offsets;
         }
 
@@ -50,7 +55,7 @@ internal struct Postings
         foreach (var offset in span)
         {
             while (listed < offset && at < list.Length)
-                listed += Next(list, ref at);
+                listed += ReadVarint(list, ref at);
             if (listed == offset)
                 span[kept++] = offset;
         }
@@ -59,7 +64,10 @@ internal struct Postings
         return offsets;
     }
 
-    /// <summary>Those of some offsets that are in a list of one of the keys, in any order. Null stands for all offsets.</summary>
+    /// <summary>
+    /// Returns, in no particular order, those of the offsets that are in the list of any of the keys. Null stands for
+    /// all offsets.
+    /// </summary>
     public static List<long> InAny(ReadOnlySpan<byte> part, HashSet<uint> keys, List<long>? offsets)
     {
         var wanted = offsets?.ToHashSet();
@@ -67,10 +75,10 @@ internal struct Postings
         while (!part.IsEmpty)
         {
             var list = part.Slice(HeadBytes, BinaryPrimitives.ReadInt32LittleEndian(part[sizeof(uint)..]));
-            var isOfAKey = keys.Contains(BinaryPrimitives.ReadUInt32LittleEndian(part));
-            for (var (at, listed) = (0, 0L); isOfAKey && at < list.Length; )
+            var isWantedKey = keys.Contains(BinaryPrimitives.ReadUInt32LittleEndian(part));
+            for (var (at, listed) = (0, 0L); isWantedKey && at < list.Length; )
             {
-                listed += Next(list, ref at);
+                listed += ReadVarint(list, ref at);
                 if (wanted is null || wanted.Contains(listed))
                     found.Add(listed);
             }
@@ -81,14 +89,17 @@ internal struct Postings
         return found;
     }
 
-    /// <summary>Appends an offset above 0, unless it is the last one again. Returns by how many bytes the list has grown.</summary>
+    /// <summary>
+    /// Appends a positive offset, unless it equals the last one. Returns the number of bytes by which the stored list
+    /// has grown.
+    /// </summary>
     public int Add(long offset)
     {
         if (offset == _last)
             return 0;
         var before = _bytes is null ? -HeadBytes : _length;
-        if (_bytes is null || _length + VarintMax > _bytes.Length)
-            Array.Resize(ref _bytes, 2 * (_length + VarintMax));
+        if (_bytes is null || _length + MaxVarintBytes > _bytes.Length)
+            Array.Resize(ref _bytes, 2 * (_length + MaxVarintBytes));
         var rest = (ulong)(offset - _last);
         for (; rest >= 0x80; rest >>= 7)
             _bytes[_length++] = (byte)(rest | 0x80);
@@ -99,15 +110,15 @@ internal struct Postings
 
     public readonly void WriteTo(ArrayBufferWriter<byte> part, uint key)
     {
-        var head = part.GetSpan(HeadBytes);
-        BinaryPrimitives.WriteUInt32LittleEndian(head, key);
-        BinaryPrimitives.WriteInt32LittleEndian(head[sizeof(uint)..], _length);
+        var header = part.GetSpan(HeadBytes);
+        BinaryPrimitives.WriteUInt32LittleEndian(header, key);
+        BinaryPrimitives.WriteInt32LittleEndian(header[sizeof(uint)..], _length);
         part.Advance(HeadBytes);
         part.Write(_bytes.AsSpan(0, _length));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static long Next(ReadOnlySpan<byte> list, ref int at)
+    private static long ReadVarint(ReadOnlySpan<byte> list, ref int at)
     {
         var distance = 0L;
         for (var shift = 0; ; shift += 7)

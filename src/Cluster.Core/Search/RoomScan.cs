@@ -2,32 +2,35 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
 
-/// <summary>Searches without the index, by reading rooms' events. Thread-safe.</summary>
+/// <summary>Searches without the index, by reading the rooms' events. Thread-safe.</summary>
 internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
 {
-    /// <summary>The rooms of a user that are searched; those come first in which something happened last.</summary>
-    private const int RoomsMax = 100;
+    /// <summary>
+    /// The most rooms of a user that are searched. The rooms with the most recent activity are chosen.
+    /// </summary>
+    private const int MaxRooms = 100;
 
-    /// <summary>The events that are read in each of those, and in one statement.</summary>
-    private const int Events = 1_000;
+    /// <summary>
+    /// The number of events that one statement reads, and that are searched in each of a user's rooms.
+    /// </summary>
+    private const int EventsPerQuery = 1_000;
 
-    /// <summary>Reads one room backwards, about <paramref name="eventsMax"/> events at most.</summary>
+    /// <summary>Searches one room backwards, and reads at most about <paramref name="maxEvents"/> events.</summary>
     public async Task<MessagePage> InRoomAsync(
         string room,
         MessageQuery query,
         long before,
         long from,
         int limit,
-        int eventsMax
+        int maxEvents
     )
     {
         var id = RoomJournal.IdOf(room);
         var page = new PageCollector(query, new() { [id] = from }, limit, int.MaxValue) { IsOfOneRoom = true };
-        for (var left = eventsMax; left > 0 && before > from; left -= Events, before -= Events)
+        for (var left = maxEvents; left > 0 && before > from; left -= EventsPerQuery, before -= EventsPerQuery)
         {
-            if (
-                !await ReadAsync(id, Math.Max(from, before - Events), before, long.MaxValue, page).ConfigureAwait(false)
-            )
+            var start = Math.Max(from, before - EventsPerQuery);
+            if (!await ReadAsync(id, start, before, long.MaxValue, page).ConfigureAwait(false))
                 return page.Page;
         }
 
@@ -37,7 +40,7 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
         };
     }
 
-    /// <summary>Reads the newest events of a user's most active rooms.</summary>
+    /// <summary>Searches the newest events of a user's most recently active rooms.</summary>
     public async Task<MessagePage> InRoomsOfAsync(
         string user,
         Dictionary<string, long> readable,
@@ -46,29 +49,37 @@ internal sealed class RoomScan(MessageRows rows, RoomJournal journal)
         int limit
     )
     {
-        var own = (await journal.Lists.OfAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room =>
+        var memberRooms = (await journal.Lists.OfAsync(user, withHidden: true).ConfigureAwait(false)).FindAll(room =>
             RoomAccess.Of(room).IsMember && readable.ContainsKey(RoomJournal.IdOf(room.Room))
         );
         List<SearchHit> found = [];
-        foreach (var room in own.Take(RoomsMax))
+        foreach (var room in memberRooms.Take(MaxRooms))
         {
-            var (id, access) = (RoomJournal.IdOf(room.Room), RoomAccess.Of(room));
+            var id = RoomJournal.IdOf(room.Room);
+            var access = RoomAccess.Of(room);
             var page = new PageCollector(query, new() { [id] = access.From }, limit, int.MaxValue);
-            await ReadAsync(id, access.Head + 1 - Events, access.Head + 1, beforePosition, page).ConfigureAwait(false);
+            await ReadAsync(id, access.Head + 1 - EventsPerQuery, access.Head + 1, beforePosition, page)
+                .ConfigureAwait(false);
             found = [.. found.Concat(page.Page.Found).OrderByDescending(hit => hit.Cursor).Take(limit)];
         }
 
         return new MessagePage(found, found.Count == limit ? found[^1].Cursor : 0)
         {
-            IsPartial = own.Count > RoomsMax || own.Exists(room => room.Head - RoomAccess.Of(room).From >= Events),
+            IsPartial =
+                memberRooms.Count > MaxRooms
+                || memberRooms.Exists(room => room.Head - RoomAccess.Of(room).From >= EventsPerQuery),
         };
     }
 
-    /// <summary>The sum keeps the database from choosing the index on positions.</summary>
+    /// <summary>
+    /// Passes a range of a room's messages to the page. The <c>+ 0</c> in the SQL keeps the database from choosing the
+    /// index on <c>ordering</c>.
+    /// </summary>
     private Task<bool> ReadAsync(string id, long from, long before, long beforePosition, PageCollector page) =>
         rows.VisitAsync(
             """
-            persistence_id = @id AND sequence_number >= @from AND sequence_number < @before AND ordering + 0 < @position AND created >= @oldest
+            persistence_id = @id AND sequence_number >= @from AND sequence_number < @before
+                AND ordering + 0 < @position AND created >= @oldest
             ORDER BY sequence_number DESC
             """,
             [

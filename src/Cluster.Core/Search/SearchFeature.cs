@@ -6,11 +6,13 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>Runs the indexer on the oldest member that has rooms and wants an index.</summary>
+/// <summary>
+/// Runs the <see cref="SearchIndexer"/> on the oldest cluster member that hosts rooms and has the index enabled.
+/// </summary>
 internal sealed class SearchFeature(
     NodeState node,
     MessageSearch search,
-    bool wantsIndex,
+    bool isIndexEnabled,
     IReadOnlyList<RoomKindFeature> kinds
 ) : NodeFeature
 {
@@ -20,11 +22,15 @@ internal sealed class SearchFeature(
         new("search", 2, store => [.. new IndexTables(store).Statements, .. FinishedErasures.Statements(store)]),
     ];
 
-    /// <summary>Nodes of 0.2.1 announce this, and choose the indexer of their own index among themselves.</summary>
+    /// <summary>
+    /// The capability that nodes of 0.2.1 announce. They use it to choose the indexer of their own index among
+    /// themselves.
+    /// </summary>
     public const string IndexesFormer = "actorcluster:index";
 
-    private const string Indexes = "actorcluster:index2";
-    private static readonly TimeSpan s_dropEvery = TimeSpan.FromSeconds(10);
+    /// <summary>The capability of the nodes that can build the current index.</summary>
+    private const string IndexCapability = "actorcluster:index2";
+    private static readonly TimeSpan s_dropInterval = TimeSpan.FromSeconds(10);
 
     private long _backlog;
     private long _largestBacklog;
@@ -37,21 +43,24 @@ internal sealed class SearchFeature(
         Backlog > search.Sizes.BacklogMax
             ?
             [
-                $"The search index is being built: {100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog))} % done. Until then, searches are slower and take more pages.",
+                $"The search index is being built: {PercentDone} % done. "
+                    + "Until then, searches are slower and take more pages.",
             ]
             : [];
+
+    private long PercentDone => 100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog));
 
     private bool HasRooms => kinds.Any(kind => kind.Plan is not null);
 
     private long Backlog => _backlog > 0 && node.IsSelf(Indexer) ? _backlog : 0;
 
-    private Incarnation? Indexer => TaskPlacement.OldestWith(node, Indexes);
+    private Incarnation? Indexer => TaskPlacement.OldestWith(node, IndexCapability);
 
     public override void Configure(NodeContext context)
     {
-        search.ExpectsIndex = wantsIndex;
-        if (wantsIndex && HasRooms)
-            node.Capabilities.Add(Indexes);
+        search.ExpectsIndex = isIndexEnabled;
+        if (isIndexEnabled && HasRooms)
+            node.Capabilities.Add(IndexCapability);
         node.Meters.Show(
             "search.backlog",
             "event",
@@ -73,8 +82,8 @@ internal sealed class SearchFeature(
             StepAsync(indexer, cancel)
         )
         {
-            // If no node wants an index, each of them may drop it.
-            IsHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !wantsIndex,
+            // If no node has the index enabled, any node may drop it.
+            IsHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !isIndexEnabled,
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
     }
@@ -85,10 +94,10 @@ internal sealed class SearchFeature(
         {
             if (!node.Snapshot.Incarnations.Any(row => row.State != IncarnationState.Down && row.Has(IndexesFormer)))
                 await indexer.DropFormerAsync(stop).ConfigureAwait(false);
-            if (!wantsIndex)
+            if (!isIndexEnabled)
             {
                 await indexer.DropAsync(stop).ConfigureAwait(false);
-                return NextStep.After(s_dropEvery);
+                return NextStep.After(s_dropInterval);
             }
 
             var hasWorked = await indexer.StepAsync(stop).ConfigureAwait(false);
@@ -98,7 +107,8 @@ internal sealed class SearchFeature(
         }
         catch (IndexChangedException)
         {
-            return NextStep.AfterPeriod; // Another writer came between, and the next step starts from what that one has stored.
+            // Another writer changed the index. The next step starts from the state that it has stored.
+            return NextStep.AfterPeriod;
         }
     }
 }

@@ -5,8 +5,14 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.Search;
 
-/// <summary>Keeps the index in step with the journal. One call at a time; two indexers on one database only waste work.</summary>
-/// <remarks>It reads the journal after the commit, so it also covers what older releases write, and no message waits for it.</remarks>
+/// <summary>
+/// Keeps the search index up to date with the journal. Not thread-safe. Two indexers on one database are safe, and only
+/// waste work.
+/// </summary>
+/// <remarks>
+/// It reads events from the journal after they are committed, so it also indexes the events of older releases, and no
+/// chat message waits for it.
+/// </remarks>
 internal sealed class SearchIndexer : IAsyncDisposable
 {
     private const int ChangesPerCommit = 200;
@@ -19,8 +25,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private readonly IndexWriter _writer;
     private readonly FinishedErasures _erasures;
     private long _comparedAt = Stopwatch.GetTimestamp();
-    private long _compared = -1;
-    private (long After, long Last) _noted;
+    private long _lastComparedAfter = -1;
+    private (long After, long Last) _recordedRange;
 
     public SearchIndexer(StoreAddress store, IndexSizes sizes)
     {
@@ -33,34 +39,39 @@ internal sealed class SearchIndexer : IAsyncDisposable
         _erasures = new FinishedErasures(store, _reader);
     }
 
-    /// <summary>How many positions of the journal were not indexed at the last step.</summary>
+    /// <summary>The number of journal positions that were not indexed at the last step.</summary>
     public long Backlog { get; private set; }
 
-    /// <summary>Builds one new segment and rebuilds one, as far as either is due. False if there was nothing to do.</summary>
-    /// <exception cref="IndexChangedException">Another writer came between; take the next step.</exception>
+    /// <summary>
+    /// Builds one new segment and rebuilds one old segment, if either is due. Returns false if there was nothing to do.
+    /// </summary>
+    /// <exception cref="IndexChangedException">
+    /// Another writer changed the index. Continue with the next step.
+    /// </exception>
     public async Task<bool> StepAsync(CancellationToken stop)
     {
         var seen = await _writer.LoadAsync().ConfigureAwait(false);
         var segments = await _tables.LiveAsync(_reader).ConfigureAwait(false);
-        if (await _erasures.MarksAsync(segments).ConfigureAwait(false) is { Count: > 0 } marks)
+        if (await _erasures.MarksAsync(segments).ConfigureAwait(false) is { Count: > 0 } rebuildStatements)
         {
-            await _writer.CommitAsync(marks).ConfigureAwait(false);
+            await _writer.CommitAsync(rebuildStatements).ConfigureAwait(false);
             return true;
         }
 
-        var settled = await SettledAsync(stop).ConfigureAwait(false);
+        var settled = await ReadSettledPositionAsync(stop).ConfigureAwait(false);
         Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
-        if (segments.Count > 0 && (seen, settled) != _noted)
-            await NoteChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
-        _noted = (seen, settled);
+        if (segments.Count > 0 && (seen, settled) != _recordedRange)
+            await RecordChangesAsync(seen, settled, segments, stop).ConfigureAwait(false);
+        _recordedRange = (seen, settled);
 
-        var outdated = segments.Find(segment => segment.IsDue) ?? await ShrunkenAsync(segments).ConfigureAwait(false);
+        var outdated = segments.Find(segment => segment.IsDue)
+            ?? await FindShrunkenAsync(segments).ConfigureAwait(false);
         var next = _sizes.Next(segments, settled);
         if (outdated is not null && next?.Replaced.Contains(outdated) != true)
             await RebuildAsync(outdated, isNewest: outdated == segments[^1], settled, stop).ConfigureAwait(false);
         if (next is var (after, replaced, isFull))
         {
-            // Past what the retention has emptied.
+            // Skip the positions whose rows the retention has deleted.
             var first = Math.Max(after + 1, await _rows.NextAsync(after).ConfigureAwait(false));
             var segment = await WriteAsync(after, Math.Min(settled, first - 1 + _sizes.Full), isFull, stop)
                 .ConfigureAwait(false);
@@ -71,44 +82,46 @@ internal sealed class SearchIndexer : IAsyncDisposable
         return outdated is not null || next is not null;
     }
 
-    /// <summary>Deletes the whole index, which would otherwise keep traces of texts that are deleted later.</summary>
+    /// <summary>
+    /// Deletes the whole index. An index that is no longer updated would keep traces of texts that are deleted later.
+    /// </summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
     public Task DropAsync(CancellationToken stop) => _writer.DropAsync(_reader, stop);
 
-    /// <summary>Deletes the index of 0.2.1, for the same reason. Call it when no node of that release keeps it up to date.</summary>
+    /// <summary>
+    /// Deletes the index of 0.2.1, for the same reason as <see cref="DropAsync"/>. Call it when no node of that release
+    /// updates it.
+    /// </summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
     public async Task DropFormerAsync(CancellationToken stop)
     {
-        var former = IndexTables.Former(_store);
-        var any = new StoreStatement($"SELECT id FROM {former.Segments} LIMIT 1");
+        var previous = IndexTables.Former(_store);
+        var any = new StoreStatement($"SELECT id FROM {previous.Segments} LIMIT 1");
         if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is [])
             return;
-        await using var writer = new IndexWriter(_store, former);
+        await using var writer = new IndexWriter(_store, previous);
         await writer.DropAsync(_reader, stop).ConfigureAwait(false);
     }
 
     public ValueTask DisposeAsync() => _writer.DisposeAsync();
 
-    /// <summary>The newest position, once no row can appear below it.</summary>
-    private async Task<long> SettledAsync(CancellationToken stop)
+    /// <summary>Returns the newest journal position, after waiting until no further row can appear below it.</summary>
+    private async Task<long> ReadSettledPositionAsync(CancellationToken stop)
     {
         var head = await _rows.HeadAsync().ConfigureAwait(false);
         await JournalPositions.SettleAsync(_store, _reader, stop).ConfigureAwait(false);
         return head;
     }
 
-    private async Task NoteChangesAsync(long seen, long settled, List<Segment> segments, CancellationToken stop)
+    /// <summary>Records the edits and deletions between two journal positions that affect indexed messages.</summary>
+    private async Task RecordChangesAsync(long seen, long settled, List<Segment> segments, CancellationToken stop)
     {
         while (seen < settled)
         {
             var last = Math.Min(settled, seen + _sizes.Full);
             List<(long Position, bool IsEdit)> changes = [];
-            foreach (
-                var room in (await _rows.ChangesAsync(seen, last).ConfigureAwait(false)).GroupBy(
-                    row => row.Id,
-                    row => row.Change
-                )
-            )
+            var changeRows = await _rows.ChangesAsync(seen, last).ConfigureAwait(false);
+            foreach (var room in changeRows.GroupBy(row => row.Id, row => row.Change))
             {
                 stop.ThrowIfCancellationRequested();
                 var edited = room.OfType<EditedEvent>().Select(edit => edit.Of).ToHashSet();
@@ -121,7 +134,8 @@ internal sealed class SearchIndexer : IAsyncDisposable
                 );
             }
 
-            // One deletion is enough to have its segment rebuilt.
+            // Keep every edit, but only one deletion for each segment, which is enough to have it rebuilt. A deletion's
+            // key is the complement of its segment's index, so that it cannot equal a position.
             changes =
             [
                 .. changes.DistinctBy(change =>
@@ -129,21 +143,24 @@ internal sealed class SearchIndexer : IAsyncDisposable
                 ),
             ];
             var commits = changes.Chunk(ChangesPerCommit).ToList();
-            foreach (var some in commits)
+            foreach (var batch in commits)
                 await _writer
-                    .NoteAsync(some, some == commits[^1] ? last : seen, _sizes.RebuildAfter)
+                    .NoteAsync(batch, batch == commits[^1] ? last : seen, _sizes.RebuildAfter)
                     .ConfigureAwait(false);
             seen = last;
         }
     }
 
-    /// <summary>The segment whose turn it is, if the retention has removed messages from its range.</summary>
-    private async Task<Segment?> ShrunkenAsync(List<Segment> segments)
+    /// <summary>
+    /// Compares the next segment with the journal, if a comparison is due. Returns that segment if the retention has
+    /// removed messages from its range, and otherwise null.
+    /// </summary>
+    private async Task<Segment?> FindShrunkenAsync(List<Segment> segments)
     {
         if (segments.Count == 0 || Stopwatch.GetElapsedTime(_comparedAt) < _sizes.CompareEvery)
             return null;
-        var segment = segments.Find(later => later.After > _compared) ?? segments[0];
-        _compared = segment.After;
+        var segment = segments.Find(later => later.After > _lastComparedAfter) ?? segments[0];
+        _lastComparedAfter = segment.After;
         _comparedAt = Stopwatch.GetTimestamp();
         return await _rows.CountAsync(segment).ConfigureAwait(false) == segment.Messages ? null : segment;
     }
@@ -151,14 +168,15 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private async Task RebuildAsync(Segment old, bool isNewest, long seen, CancellationToken stop)
     {
         List<Segment> written = [];
-        // The newest one stays even if it is empty, because it says how far the index reaches. Edits may have made one too large.
+        // The newest segment is kept even if it is empty, because it records how far the index reaches. Edits may have
+        // made a segment too large, so it can be replaced by several.
         var isKept = isNewest || await _rows.CountAsync(old).ConfigureAwait(false) > 0;
         for (var after = old.After; isKept && after < old.Last; after = written[^1].Last)
             written.Add(await WriteAsync(after, old.Last, old.IsFull, stop).ConfigureAwait(false));
         await _writer.ReplaceAsync([old], written, seen).ConfigureAwait(false);
     }
 
-    /// <summary>Indexes a range, or as much of it as fits into a segment.</summary>
+    /// <summary>Indexes a range of positions, or as much of it as fits into one segment.</summary>
     private async Task<Segment> WriteAsync(long after, long last, bool isFull, CancellationToken stop)
     {
         var builder = new SegmentBuilder(after);
@@ -168,7 +186,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
             stop.ThrowIfCancellationRequested();
             var before = builder.Messages;
             var page = $"ordering > @after AND ordering <= @last ORDER BY ordering LIMIT {_sizes.Small}";
-            var isWhole = await _rows
+            var wasFullyRead = await _rows
                 .VisitAsync(page, [("after", reached), ("last", last)], row =>
                 {
                     builder.Add(row.Position, row.Id, row.Stored);
@@ -176,7 +194,7 @@ internal sealed class SearchIndexer : IAsyncDisposable
                     return builder.Bytes < _sizes.BytesMax;
                 })
                 .ConfigureAwait(false);
-            if (isWhole && builder.Messages - before < _sizes.Small)
+            if (wasFullyRead && builder.Messages - before < _sizes.Small)
                 reached = last;
         }
 

@@ -2,50 +2,56 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
 
-/// <summary>The keys under which the index lists a message: hashes of its room, its author, what it answers, and its n-grams.</summary>
-/// <remarks>A stored format. A message that matches a query has all keys of that query; the reverse is checked against the text.</remarks>
+/// <summary>
+/// Computes the keys under which the index lists a message: hashes of its room, its author, the message that it replies
+/// to, and the n-grams of its text.
+/// </summary>
+/// <remarks>
+/// This is a stored format. A message that matches a query has all keys of that query. The reverse does not hold, so
+/// each candidate is checked against its text.
+/// </remarks>
 internal static class SearchKeys
 {
-    private const int GramMax = 3;
+    private const int MaxGramLength = 3;
 
-    /// <summary>More keys would cost more reads than they save.</summary>
-    private const int OfTextMax = 12;
+    /// <summary>The most keys taken from a query's text. Further keys would cost more reads than they save.</summary>
+    private const int MaxTextKeys = 12;
 
     public static uint OfRoom(string id) => Hash('r', id);
 
     public static uint OfAuthor(string user) => Hash('a', user);
 
-    /// <summary>Adds a message's keys, but for its room's. Some occur twice.</summary>
-    public static void Collect(SaidEvent said, List<uint> keys)
+    /// <summary>Adds a message's keys, except that of its room. A key may be added more than once.</summary>
+    public static void Collect(SaidEvent message, List<uint> keys)
     {
-        keys.Add(OfAuthor(said.User));
-        if (said.Reply > 0)
-            keys.Add(OfReply(said.Reply));
-        var text = TextFold.Of(SearchText.Of(said)).AsSpan();
+        keys.Add(OfAuthor(message.User));
+        if (message.Reply > 0)
+            keys.Add(OfReply(message.Reply));
+        var text = TextFold.Of(SearchText.Of(message)).AsSpan();
         for (var start = 0; start < text.Length; start++)
         {
             for (
                 var length = 1;
-                length <= GramMax && start + length <= text.Length && text[start + length - 1] != ' ';
+                length <= MaxGramLength && start + length <= text.Length && text[start + length - 1] != ' ';
                 length++
             )
             {
-                if (IsListed(text.Slice(start, length)))
+                if (IsIndexed(text.Slice(start, length)))
                     keys.Add(Hash('t', text.Slice(start, length)));
             }
         }
     }
 
-    /// <summary>None if the index cannot narrow the query down.</summary>
+    /// <summary>Returns the keys of a query, or none if the index cannot narrow it down.</summary>
     public static List<uint> Of(MessageQuery query)
     {
-        // The words take turns, so that a long one leaves keys for the others.
+        // Take n-grams from the words in round-robin order, so that a long word leaves room for the others.
         var keys = query
             .Text.Words.SelectMany(word => GramsOf(word).Index())
             .OrderBy(gram => gram.Index)
             .Select(gram => Hash('t', gram.Item))
             .Distinct()
-            .Take(OfTextMax)
+            .Take(MaxTextKeys)
             .ToList();
         if (query.Author.Length > 0)
             keys.Add(OfAuthor(query.Author));
@@ -54,19 +60,21 @@ internal static class SearchKeys
         return keys;
     }
 
-    /// <summary>Nearly every message has a given letter.</summary>
-    private static bool IsListed(ReadOnlySpan<char> gram) => gram is not [>= 'a' and <= 'z'];
+    /// <summary>
+    /// Returns false for a single ASCII letter, which is not indexed because nearly every message contains it.
+    /// </summary>
+    private static bool IsIndexed(ReadOnlySpan<char> gram) => gram is not [>= 'a' and <= 'z'];
 
-    /// <summary>The first, the last, then those between.</summary>
+    /// <summary>Returns a word's indexed n-grams: the first, the last, and then those in between.</summary>
     private static IEnumerable<string> GramsOf(string word)
     {
-        var length = Math.Min(GramMax, word.Length);
+        var length = Math.Min(MaxGramLength, word.Length);
         var last = word.Length - length;
         return Enumerable
             .Range(0, last + 1)
             .OrderBy(start => start != 0 && start != last)
             .Select(start => word.Substring(start, length))
-            .Where(gram => IsListed(gram));
+            .Where(gram => IsIndexed(gram));
     }
 
     private static uint OfReply(long seq) => Hash('q', $"{seq}");

@@ -1,11 +1,11 @@
 namespace ActorCluster.Hosting;
 
-/// <summary>The search of messages. The same on every node.</summary>
+/// <summary>Configures the message search. Give every node the same settings.</summary>
 public sealed class SearchOptions
 {
     /// <summary>
-    /// Whether an index is kept, which is the default. Once all nodes have it off, the index is deleted. In a large database, a search of
-    /// all of a user's rooms then covers only their newest messages.
+    /// Whether a search index is kept, which is the default. Once all nodes have it turned off, the index is deleted.
+    /// In a large database, a search of all of a user's rooms then covers only their newest messages.
     /// </summary>
     public bool Index { get; set; } = true;
 }

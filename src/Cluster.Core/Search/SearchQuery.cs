@@ -3,28 +3,35 @@ using ActorCluster.Search;
 
 namespace ActorCluster.ChatRooms;
 
-/// <summary>Which messages a search is to find. It needs a text, an author or a message that was answered.</summary>
+/// <summary>
+/// The criteria of a message search. It needs at least one of <see cref="Text"/>, <see cref="Author"/> and
+/// <see cref="ReplyTo"/>.
+/// </summary>
 public sealed record SearchQuery
 {
     /// <summary>
-    /// At most 100 characters. Each word must occur in the message's text or in the name of one of its files, in any order, and also
-    /// as part of a longer word. Case, width and accents are ignored. There are no operators.
+    /// The words to find, at most 100 characters in total. Each word must occur in the message's text or in the name of
+    /// one of its files, in any order, and may be part of a longer word. Case, width and accents are ignored. There are
+    /// no operators.
     /// </summary>
     public string Text { get; init; } = "";
 
-    /// <summary>One room; null for all of the user's rooms.</summary>
+    /// <summary>The room to search, or null for all of the user's rooms.</summary>
     public string? Room { get; init; }
 
     /// <summary>The id of the user who wrote the messages; null for any.</summary>
     public string? Author { get; init; }
 
-    /// <summary>With <see cref="Room"/>: the sequence number of the message that they answer, which gives its thread; 0 for any.</summary>
+    /// <summary>
+    /// Finds only replies to the message with this sequence number, which form its thread. It needs <see cref="Room"/>.
+    /// The default, 0, sets no such condition.
+    /// </summary>
     public long ReplyTo { get; init; }
 
-    /// <summary>The earliest time.</summary>
+    /// <summary>The inclusive start of the time range, or null for no limit.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>The first time that is too late.</summary>
+    /// <summary>The exclusive end of the time range, or null for no limit.</summary>
     public DateTimeOffset? Until { get; init; }
 
     /// <summary>The <see cref="SearchResult.Before"/> of the previous page; 0 starts with the newest message.</summary>
@@ -44,7 +51,11 @@ public sealed record SearchQuery
 }
 
 /// <summary>A page of search results.</summary>
-/// <param name="Messages">The newest first.</param>
-/// <param name="Before">The cursor of the next page; 0 if this is the last. A page may be short and not the last.</param>
-/// <param name="IsPartial">The index is off, so only the newest messages of the user's rooms were searched.</param>
+/// <param name="Messages">The messages that were found, the newest first.</param>
+/// <param name="Before">
+/// The cursor of the next page, or 0 if this is the last. A short page is not necessarily the last.
+/// </param>
+/// <param name="IsPartial">
+/// Whether only the newest messages of the user's rooms were searched, because the index is turned off.
+/// </param>
 public sealed record SearchResult(IReadOnlyList<FoundMessage> Messages, long Before, bool IsPartial);

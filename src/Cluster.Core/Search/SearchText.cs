@@ -3,20 +3,30 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
 
-/// <summary>What a user typed into a search field. It has no syntax: each word must occur somewhere in a text, also inside a longer word.</summary>
+/// <summary>
+/// The text that a user typed into a search field. It has no syntax: each word must occur somewhere in a message,
+/// possibly inside a longer word.
+/// </summary>
 internal sealed class SearchText(string typed)
 {
     public const int CharactersMax = 100;
 
-    /// <summary>Folded; none if there is nothing but space and characters that are ignored.</summary>
+    /// <summary>
+    /// The distinct words after <see cref="TextFold"/>. Empty if the text has only white space and ignored characters.
+    /// </summary>
     public string[] Words { get; } =
     [.. TextFold.Of(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries).Distinct()];
 
-    /// <summary>What is searched of a message: its text and the names of its files.</summary>
-    public static string Of(SaidEvent said) =>
-        said.Files.Count == 0 ? said.Text : string.Join('\n', [said.Text, .. said.Files.Select(file => file.Name)]);
+    /// <summary>Returns the searchable text of a message: its text and the names of its files.</summary>
+    public static string Of(SaidEvent message) =>
+        message.Files.Count == 0
+            ? message.Text
+            : string.Join('\n', [message.Text, .. message.Files.Select(file => file.Name)]);
 
-    /// <summary>A search without words is looked for as it was typed, so the empty one matches every text.</summary>
+    /// <summary>
+    /// Returns whether a text contains all words. A search text without words is matched exactly as typed, so an empty
+    /// one matches every text.
+    /// </summary>
     public bool IsIn(string text)
     {
         if (Words.Length == 0)

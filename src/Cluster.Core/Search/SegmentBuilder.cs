@@ -4,11 +4,15 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
 
-/// <summary>Collects the keys of messages, in the order of the journal. Not thread-safe.</summary>
-/// <param name="after">The position before the segment's range.</param>
+/// <summary>
+/// Builds one <see cref="Segment"/> in memory from messages that are added in journal order. Not thread-safe.
+/// </summary>
+/// <param name="after">The journal position just before the segment's range.</param>
 internal sealed class SegmentBuilder(long after)
 {
-    /// <summary>Small enough to stay in its row's page, in both databases.</summary>
+    /// <summary>
+    /// The target size of a part. It is small enough to be stored in its row's page in both databases.
+    /// </summary>
     private const int PartBytes = 1_200;
 
     private readonly Dictionary<uint, Postings> _lists = [];
@@ -19,27 +23,27 @@ internal sealed class SegmentBuilder(long after)
 
     public long Messages { get; private set; }
 
-    /// <summary>Of all lists but those of rooms.</summary>
+    /// <summary>The total size of the posting lists, except those of the rooms.</summary>
     public long Bytes { get; private set; }
 
-    /// <param name="position">The row's.</param>
-    /// <param name="room">The id of its room's journal.</param>
-    /// <param name="message">Null if the row is damaged.</param>
+    /// <param name="position">The row's journal position.</param>
+    /// <param name="room">The persistence id of the message's room.</param>
+    /// <param name="message">The event, or null if the row is damaged.</param>
     public void Add(long position, string room, StoredEvent? message)
     {
         Messages++;
-        if (message?.Event is not SaidEvent { IsDeleted: false } said)
+        if (message?.Event is not SaidEvent { IsDeleted: false } posted)
             return;
         _oldest = Math.Min(_oldest, message.AtUnixMs);
         _newest = Math.Max(_newest, message.AtUnixMs);
         CollectionsMarshal.GetValueRefOrAddDefault(_rooms, SearchKeys.OfRoom(room), out _).Add(position - after);
         _keys.Clear();
-        SearchKeys.Collect(said, _keys);
+        SearchKeys.Collect(posted, _keys);
         foreach (var key in _keys)
             Bytes += CollectionsMarshal.GetValueRefOrAddDefault(_lists, key, out _).Add(position - after);
     }
 
-    /// <summary>The segment, and its parts by their numbers.</summary>
+    /// <summary>Returns the segment, and the contents of its parts by part number.</summary>
     public (Segment Segment, byte[][] Parts) Finish(long id, long last)
     {
         var parts = new ArrayBufferWriter<byte>[Math.Min(2 + (Bytes / PartBytes), Segment.PartsMax)];

@@ -4,9 +4,9 @@ namespace ActorCluster.Search;
 
 /// <summary>Removes the differences that a search ignores, such as case, width, accents and ligatures.</summary>
 /// <remarks>
-/// Each character is folded by itself, so a part of a text folds to a part of the folded text. The index stores the
-/// result, so a change needs new <see cref="IndexTables"/>. Nothing here may use the Unicode data of .NET or ICU,
-/// which differ between nodes.
+/// Each character is folded independently, so a substring of a text folds to a substring of the folded text. The index
+/// stores the result, so a change needs new <see cref="IndexTables"/>. This class must not use the Unicode data of .NET
+/// or ICU, which can differ between nodes.
 /// </remarks>
 internal static class TextFold
 {
@@ -19,7 +19,9 @@ internal static class TextFold
     private const int Vowels = 21;
     private const int Trails = 28;
 
-    /// <summary>All white space becomes a space. Voiced kana and Hangul syllables are decomposed.</summary>
+    /// <summary>
+    /// Folds a text. Each white-space character becomes a space, and voiced kana and Hangul syllables are decomposed.
+    /// </summary>
     public static string Of(string text)
     {
         if (Ascii.IsValid(text) && !text.AsSpan().ContainsAnyInRange('\t', '\r'))
@@ -41,7 +43,10 @@ internal static class TextFold
         return folded.ToString();
     }
 
-    /// <summary>Whether a folded text has a folded word that ends with a letter: ミス is not in ミズ, nor 가 in 강.</summary>
+    /// <summary>
+    /// Returns whether a folded text contains a folded word, where the match must end at the end of a letter. For
+    /// example, ミス is not in ミズ, and 가 is not in 강.
+    /// </summary>
     public static bool Contains(ReadOnlySpan<char> text, string word)
     {
         for (var at = text.IndexOf(word); at >= 0; at = text.IndexOf(word))
@@ -62,7 +67,9 @@ internal static class TextFold
             folded.Append((char)(NoTrail + (syllable % Trails)));
     }
 
-    /// <summary>Whether the rest of a text begins with a part of the word's last letter or syllable.</summary>
+    /// <summary>
+    /// Returns whether the rest of a text begins with a continuation of the word's last letter or syllable.
+    /// </summary>
     private static bool Continues(string word, ReadOnlySpan<char> rest)
     {
         if (rest.IsEmpty || char.IsAscii(rest[0]))

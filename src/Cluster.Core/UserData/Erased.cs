@@ -4,36 +4,49 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.UserData;
 
-/// <summary>What an erasure leaves of an event. Replay does not depend on any of what it removes.</summary>
+/// <summary>
+/// The pure rules for what the erasure of a user removes from an event. Replaying a room does not depend on anything
+/// that they remove.
+/// </summary>
 internal static class Erased
 {
-    /// <summary>The commands by which a room takes the user out of a message, so that its clients and the feed learn of it.</summary>
+    /// <summary>
+    /// Returns the commands that make a room delete the user's message or reactions. The room does this itself, so that
+    /// its clients and the feed are notified.
+    /// </summary>
     public static IEnumerable<RoomCommand> CommandsFor(UserRow row, string user) =>
         row.Stored.Event switch
         {
-            SaidEvent { IsDeleted: false } said when said.User == user =>
+            SaidEvent { IsDeleted: false } posted when posted.User == user =>
             [
                 new DeleteCommand("", row.Seq) { IsAdmin = true },
             ],
-            SaidEvent said => said
+            SaidEvent posted => posted
                 .Reactions.Where(reaction => reaction.Users.Contains(user))
                 .Select(reaction => new ReactCommand(user, row.Seq, reaction.Emoji, IsOff: true) { IsAdmin = true }),
             _ => [],
         };
 
-    /// <summary>The row without the user's content; null if it has none.</summary>
+    /// <summary>Returns the event without the user's content, or null if there is nothing to remove.</summary>
     public static StoredEvent? Of(StoredEvent stored, string user) =>
         stored.Event switch
         {
-            SaidEvent said when said.User != user => stored with
+            SaidEvent posted when posted.User != user => stored with
             {
-                Event = said.Reactions.Aggregate(said, (message, reaction) =>
+                Event = posted.Reactions.Aggregate(posted, (message, reaction) =>
                     new ReactedEvent(user, 0, reaction.Emoji, IsOff: true).Apply(message, 0)
                 ),
             },
-            SaidEvent { IsDeleted: false } said => Without(stored, new DeletedEvent("", 0).Apply(said, 0)),
-            ReactedEvent { Emoji.Length: > 0 } reacted => Without(stored, reacted with { Emoji = "", IsOff = true }),
-            CreatedEvent created when created.Topic.Length + created.Title.Length > 0 => Without(
+            SaidEvent { IsDeleted: false } posted => WithRedacted(stored, new DeletedEvent("", 0).Apply(posted, 0)),
+            ReactedEvent { Emoji.Length: > 0 } reacted => WithRedacted(
+                stored,
+                reacted with
+                {
+                    Emoji = "",
+                    IsOff = true,
+                }
+            ),
+            CreatedEvent created when created.Topic.Length + created.Title.Length > 0 => WithRedacted(
                 stored,
                 created with
                 {
@@ -41,41 +54,51 @@ internal static class Erased
                     Title = "",
                 }
             ),
-            ManagedEvent { Text.Length: > 0 } managed => Without(stored, managed with { Text = "" }),
-            EditedEvent edited when stored.Mark != 0 => Without(stored, edited),
+            ManagedEvent { Text.Length: > 0 } managed => WithRedacted(stored, managed with { Text = "" }),
+            EditedEvent edited when stored.Mark != 0 => WithRedacted(stored, edited),
             _ => null,
         };
 
-    /// <summary>The topic that an event gave its room; empty for none.</summary>
-    public static string TopicOf(RoomEvent happened) =>
-        happened switch
+    /// <summary>Returns the topic that an event gave its room, or an empty string for none.</summary>
+    public static string TopicOf(RoomEvent roomEvent) =>
+        roomEvent switch
         {
             CreatedEvent created => created.Topic,
             ManagedEvent { Act: RoomAct.Topic } managed => managed.Text,
             _ => "",
         };
 
-    /// <summary>Whether an event is the user's own, and not what is left of an earlier owner of the id.</summary>
+    /// <summary>
+    /// Returns whether an event belongs to the current user with this id, and is not a remnant of an erased user who
+    /// had the same id.
+    /// </summary>
     public static bool IsOfPresentOwner(UserRow row, string user, long erasedUpTo) =>
         row.Stored.Event is not ErasedEvent
         && row.Stored.Event.User == user
         && (row.Position > erasedUpTo || Of(row.Stored, user) is not null);
 
-    /// <summary>What an event that came after an erasure gave the id's next owner.</summary>
-    public static Gains GainsBy(RoomEvent happened, RoomKind kind, string user) =>
-        happened switch
+    /// <summary>Returns the rights that an event after an erasure gave to the next user with the same id.</summary>
+    public static Gains GainsBy(RoomEvent roomEvent, RoomKind kind, string user) =>
+        roomEvent switch
         {
             SaidEvent or CreatedEvent when kind == RoomKind.Direct => Gains.Membership,
-            CreatedEvent or ConferenceEvent.Scheduled when happened.User == user => Gains.Membership | Gains.Host,
-            JoinedEvent or ConferenceEvent.Waits when happened.User == user => Gains.Membership,
-            BlockedEvent { IsOff: false } when happened.User == user => Gains.Block,
-            _ when UserRows.TargetOf(happened) != user => Gains.None,
+            CreatedEvent or ConferenceEvent.Scheduled when roomEvent.User == user => Gains.Membership | Gains.Host,
+            JoinedEvent or ConferenceEvent.Waits when roomEvent.User == user => Gains.Membership,
+            BlockedEvent { IsOff: false } when roomEvent.User == user => Gains.Block,
+            _ when UserRows.TargetOf(roomEvent) != user => Gains.None,
             ManagedEvent { Act: RoomAct.Invite }
             or ConferenceEvent.Did { Act: ConferenceAct.Invite or ConferenceAct.Admit } => Gains.Invitation,
             ConferenceEvent.Did { Act: ConferenceAct.Host } => Gains.Host,
             _ => Gains.None,
         };
 
-    /// <summary>The command's fingerprint goes too, since a short text can be guessed from it.</summary>
-    private static StoredEvent Without(StoredEvent stored, RoomEvent left) => stored with { Event = left, Mark = 0 };
+    /// <summary>
+    /// Replaces the event. The command's fingerprint is cleared too, because a short text can be guessed from it.
+    /// </summary>
+    private static StoredEvent WithRedacted(StoredEvent stored, RoomEvent redacted) =>
+        stored with
+        {
+            Event = redacted,
+            Mark = 0,
+        };
 }

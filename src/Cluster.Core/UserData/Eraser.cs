@@ -13,10 +13,13 @@ using ActorCluster.Users;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Carries out one erasure. Every step may be repeated, so any node can continue from the stored position.</summary>
+/// <summary>
+/// Carries out the erasure of one user. Every step is idempotent, so any node can continue from the stored position.
+/// </summary>
 /// <remarks>
-/// A message is deleted by its room, because the room may be rewriting its row at that moment. Rows that no room changes are rewritten here:
-/// the user's other events, expired messages, and those of a room that cannot be woken.
+/// A message is deleted by its room, because the room may be rewriting that row at the same moment. This class rewrites
+/// only the rows that no room changes: the user's other events, expired messages, and the messages of a room that
+/// cannot be started.
 /// </remarks>
 internal sealed class Eraser(
     UserErasure erasure,
@@ -26,8 +29,8 @@ internal sealed class Eraser(
     NodeCaches caches
 )
 {
-    private const int RoomsAtOnce = 64;
-    private const int AttemptsMax = 3;
+    private const int MaxParallelRooms = 64;
+    private const int MaxAttempts = 3;
     private const int RowsPerCommit = 200;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 
@@ -40,13 +43,18 @@ internal sealed class Eraser(
 
     private UserTraces Traces => new(_store, _reader, _user);
 
-    /// <summary>The first part, which nodes of every release can take part in. Returns what it had to leave, for the operator.</summary>
-    /// <remarks>Like the second, it throws if a room or the database does not answer; run it again then.</remarks>
-    public async Task<string> EraseContentAsync(StoreLine line, CancellationToken stop)
+    /// <summary>
+    /// Runs the first phase, which removes the user's content and works with nodes of every release. Returns a
+    /// description, for the operator, of the data that it could not remove.
+    /// </summary>
+    /// <remarks>
+    /// Like the second phase, it throws if a room or the database is unavailable, and must then be run again.
+    /// </remarks>
+    public async Task<string> EraseContentAsync(StoreLine connection, CancellationToken stop)
     {
-        // First, so that the user can add nothing to a room while it is being searched.
+        // Leave all rooms first, so that the user cannot add anything to a room while it is being searched.
         await foreach (var rooms in Traces.ListedAsync(stop).ConfigureAwait(false))
-            await InParallelAsync(rooms, room => TryAsync(room, new LeaveCommand(_user), stop), stop)
+            await InParallelAsync(rooms, room => TrySendAsync(room, new LeaveCommand(_user), stop), stop)
                 .ConfigureAwait(false);
 
         await journal.Files.WithdrawAllOfAsync(_user).ConfigureAwait(false);
@@ -56,44 +64,45 @@ internal sealed class Eraser(
         {
             await EraseAsync(found, stop).ConfigureAwait(false);
             var messages = found.Count(row =>
-                row.Stored.Event is SaidEvent { IsDeleted: false } said && said.User == _user
+                row.Stored.Event is SaidEvent { IsDeleted: false } posted && posted.User == _user
             );
-            var changed = found.FindAll(row => row.Stored.Event is SaidEvent said && said.User == _user);
-            StoreStatement[] held = changed.Count > 0 ? _index.Hold(changed[0].Position, changed[^1].Position) : [];
-            await WriteAsync([.. held, _table.Advance(erasure, reached, messages)], stop).ConfigureAwait(false);
+            var changed = found.FindAll(row => row.Stored.Event is SaidEvent posted && posted.User == _user);
+            StoreStatement[] holdStatements =
+                changed.Count > 0 ? _index.Hold(changed[0].Position, changed[^1].Position) : [];
+            await WriteAsync([.. holdStatements, _table.Advance(erasure, reached, messages)], stop)
+                .ConfigureAwait(false);
             position = reached;
         }
 
         await WriteAsync(_index.Release, stop).ConfigureAwait(false);
-        await ForgetAsync(stop).ConfigureAwait(false);
+        await DeleteOutsideJournalAsync(stop).ConfigureAwait(false);
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
         var remains = await journal.Files.DropAllOfAsync(_user, stop).ConfigureAwait(false);
-        while (await line.ReadAsync(db => db.CountAsync(_index.CountOutdated)).ConfigureAwait(false) > 0)
+        while (await connection.ReadAsync(db => db.CountAsync(_index.CountOutdated)).ConfigureAwait(false) > 0)
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
         if (rows.Damaged > 0)
             remains.Add($"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}.");
-        remains.Add(await line.ReadAsync(db => FormerTables.AdviceAsync(db, _store)).ConfigureAwait(false));
+        remains.Add(await connection.ReadAsync(db => FormerTables.AdviceAsync(db, _store)).ConfigureAwait(false));
         return string.Join(" | ", remains.Where(text => text.Length > 0));
     }
 
-    /// <summary>The second part, which needs <see cref="EraseCodec.Capability"/> of all members: the id loses its rights.</summary>
+    /// <summary>
+    /// Runs the second phase, which removes the id's rights. All cluster members must have
+    /// <see cref="EraseCodec.Capability"/>.
+    /// </summary>
     public async Task FinishAsync(string remains, CancellationToken stop)
     {
-        await InEachRoomAsync(room => TryAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
+        await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
 
-        // Rooms that cannot be woken have left their rows.
-        var rows = ((string[])[RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks]).Select(
-            table => new StoreStatement(
-                $"DELETE FROM {_store.Table(table)} WHERE user_name = @user {(table == RoomSchema.Members ? "AND room NOT LIKE 'direct/%'" : "")}",
-                ("user", _user)
-            )
-        );
-        await WriteAsync([.. rows, .. _table.Finish(erasure, remains)], stop).ConfigureAwait(false);
+        // Rooms that cannot be started have not removed their rows.
+        string[] tables = [RoomSchema.Members, RoomSchema.Hidden, RoomSchema.Blocks];
+        await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.Finish(erasure, remains)], stop)
+            .ConfigureAwait(false);
     }
 
     /// <summary>
-    /// The second part for an erasure that a node of 0.2.1 has called done. The id may have a new owner by now, who keeps all
-    /// that came after the last position that the erasure has read.
+    /// Runs the second phase for an erasure that a node of 0.2.1 has recorded as done. The id may meanwhile belong to a
+    /// new user, who keeps everything after the last journal position that the erasure read.
     /// </summary>
     public async Task CompleteAsync(CancellationToken stop)
     {
@@ -104,7 +113,7 @@ internal sealed class Eraser(
                 async room =>
                 {
                     if (await Traces.AsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
-                        await TryAsync(room, command, stop).ConfigureAwait(false);
+                        await TrySendAsync(room, command, stop).ConfigureAwait(false);
                 },
                 stop
             )
@@ -112,16 +121,25 @@ internal sealed class Eraser(
         await WriteAsync([_table.Complete(erasure)], stop).ConfigureAwait(false);
     }
 
-    private async Task InEachRoomAsync(Func<string, Task> each, CancellationToken stop)
+    /// <summary>
+    /// Returns the statement that deletes the user's rows of a table. Memberships of direct conversations are kept.
+    /// </summary>
+    private StoreStatement DeleteUserRows(string table)
+    {
+        var exceptDirect = table == RoomSchema.Members ? "AND room NOT LIKE 'direct/%'" : "";
+        return new($"DELETE FROM {_store.Table(table)} WHERE user_name = @user {exceptDirect}", ("user", _user));
+    }
+
+    private async Task InEachRoomAsync(Func<string, Task> action, CancellationToken stop)
     {
         var visited = new HashSet<string>(StringComparer.Ordinal);
         await foreach (var rooms in Traces.RoomsAsync(skipsMessages: true, stop).ConfigureAwait(false))
-            await InParallelAsync(rooms.FindAll(visited.Add), each, stop).ConfigureAwait(false);
+            await InParallelAsync(rooms.FindAll(visited.Add), action, stop).ConfigureAwait(false);
     }
 
     private async Task EraseAsync(List<UserRow> rows, CancellationToken stop)
     {
-        var unchanged = new ConcurrentBag<UserRow>(rows.Where(row => row.Stored.Event is not SaidEvent));
+        var toRewrite = new ConcurrentBag<UserRow>(rows.Where(row => row.Stored.Event is not SaidEvent));
         await InParallelAsync(
                 rows.GroupBy(row => row.Room),
                 async room =>
@@ -131,33 +149,37 @@ internal sealed class Eraser(
                         await ClearTopicAsync(row, stop).ConfigureAwait(false);
                         foreach (var command in Erased.CommandsFor(row, _user))
                         {
-                            if (!await TryAsync(row.Room, command, stop).ConfigureAwait(false))
-                                unchanged.Add(row);
+                            if (!await TrySendAsync(row.Room, command, stop).ConfigureAwait(false))
+                                toRewrite.Add(row);
                         }
                     }
                 },
                 stop
             )
             .ConfigureAwait(false);
-        foreach (var some in unchanged.SelectMany(Rewrite).Chunk(RowsPerCommit))
-            await WriteAsync(some, stop).ConfigureAwait(false);
+        foreach (var batch in toRewrite.SelectMany(Rewrite).Chunk(RowsPerCommit))
+            await WriteAsync(batch, stop).ConfigureAwait(false);
     }
 
-    /// <summary>If the room still has the topic of this event, it gets an empty one, so that its clients and the feed learn of it.</summary>
+    /// <summary>
+    /// Has the room clear its topic if that is still the one that this event set, so that its clients and the feed are
+    /// notified.
+    /// </summary>
     private async Task ClearTopicAsync(UserRow row, CancellationToken stop)
     {
         if (Erased.TopicOf(row.Stored.Event) is not { Length: > 0 } topic)
             return;
         if (await journal.Catalog.FindAsync(row.Room).ConfigureAwait(false) is [var room] && room.Topic == topic)
-            await TryAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop)
+            await TrySendAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop)
                 .ConfigureAwait(false);
     }
 
     private IEnumerable<StoreStatement> Rewrite(UserRow row)
     {
-        if (Erased.Of(row.Stored, _user) is not { } left)
+        if (Erased.Of(row.Stored, _user) is not { } redacted)
             yield break;
-        // Before the row, which is all that tells of it: the two may fall into different commits.
+        // Clear the topic before the journal row, which is the only record of who set it. The two statements may end up
+        // in different transactions.
         if (Erased.TopicOf(row.Stored.Event) is { Length: > 0 } topic)
         {
             yield return new(
@@ -167,17 +189,20 @@ internal sealed class Eraser(
             );
         }
 
-        // Only as it was read: it must not bring back a text that somebody has deleted since.
+        // Update the row only if it is unchanged, so that a text that has since been deleted does not come back.
         yield return new(
-            $"UPDATE {_store.Table(JournalSchema.Journal)} SET message = @now WHERE ordering = @position AND message = @before",
-            ("now", RoomWire.Stored(left).Bytes),
+            $"""
+            UPDATE {_store.Table(JournalSchema.Journal)} SET message = @now
+            WHERE ordering = @position AND message = @before
+            """,
+            ("now", RoomWire.Stored(redacted).Bytes),
             ("position", row.Position),
             ("before", row.Bytes)
         );
     }
 
-    /// <summary>What is kept beside the journal.</summary>
-    private async Task ForgetAsync(CancellationToken stop)
+    /// <summary>Deletes the user's data that is stored outside the journal.</summary>
+    private async Task DeleteOutsideJournalAsync(CancellationToken stop)
     {
         await ErasePresenceAsync().ConfigureAwait(false);
         await WriteAsync(
@@ -204,23 +229,24 @@ internal sealed class Eraser(
         }
         catch (HostException failure) when (failure.Kind == HostFailure.NotHosted)
         {
-            // Then it is in nobody's memory.
+            // No node hosts presence, so no node has the user's presence in memory.
         }
     }
 
-    /// <summary>False if the room refuses for good.</summary>
-    private async Task<bool> TryAsync(string room, RoomCommand command, CancellationToken stop, int attempt = 1)
+    /// <summary>Sends a command to a room. Returns false if the room rejects it permanently.</summary>
+    private async Task<bool> TrySendAsync(string room, RoomCommand command, CancellationToken stop, int attempt = 1)
     {
         try
         {
             return (await _calls.CommandAsync(room, command, once: null, stop).ConfigureAwait(false)).Refusal
                 == RoomRefusal.None;
         }
-        catch (ChatRoomException cause) when (cause.IsTransient && attempt < AttemptsMax)
+        catch (ChatRoomException cause) when (cause.IsTransient && attempt < MaxAttempts)
         {
-            // Many shards may be waiting for a node. One slow room does not make all others begin again.
+            // Many shards may be waiting for a node. Retry here, so that one slow room does not restart the work on all
+            // others.
             await Task.Delay(s_pause, stop).ConfigureAwait(false);
-            return await TryAsync(room, command, stop, attempt + 1).ConfigureAwait(false);
+            return await TrySendAsync(room, command, stop, attempt + 1).ConfigureAwait(false);
         }
         catch (Exception cause)
             when (cause is ChatRoomException { IsTransient: false } or InvalidOperationException or ArgumentException)
@@ -229,11 +255,11 @@ internal sealed class Eraser(
         }
     }
 
-    private static Task InParallelAsync<T>(IEnumerable<T> all, Func<T, Task> each, CancellationToken stop) =>
+    private static Task InParallelAsync<T>(IEnumerable<T> all, Func<T, Task> action, CancellationToken stop) =>
         Parallel.ForEachAsync(
             all,
-            new ParallelOptions { MaxDegreeOfParallelism = RoomsAtOnce, CancellationToken = stop },
-            (one, _) => new ValueTask(each(one))
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelRooms, CancellationToken = stop },
+            (item, _) => new ValueTask(action(item))
         );
 
     private Task WriteAsync(IReadOnlyList<StoreStatement> statements, CancellationToken stop) =>

@@ -5,17 +5,17 @@ using ActorCluster.Users;
 
 namespace ActorCluster.UserData;
 
-/// <summary>One row for each user whose erasure was requested, with how far it has come.</summary>
+/// <summary>Stores one row for each user whose erasure was requested, with its progress.</summary>
 /// <remarks>
-/// A node of 0.2.1 sets <c>done</c> without taking the id's rights. So a second table says which request is complete, and up to
-/// which position of the journal the id's events are those of an erased user.
+/// A node of 0.2.1 sets <c>done</c> without removing the id's rights. A second table therefore records which request is
+/// complete, and up to which journal position the id's events belong to an erased user.
 /// </remarks>
 internal sealed class ErasureTable(StoreAddress store)
 {
     public const string Requests = "ac_erasure";
     public const string Completions = "ac_erased";
 
-    private const int Kept = 1_000;
+    private const int MaxKept = 1_000;
     private const string IsComplete = "coalesce(c.complete, 0) = 1";
 
     private readonly string _table = store.Table(Requests);
@@ -27,7 +27,8 @@ internal sealed class ErasureTable(StoreAddress store)
         [
             $"""
                 CREATE TABLE IF NOT EXISTS {_table}(
-                    user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL, messages BIGINT NOT NULL, done INTEGER NOT NULL, remains TEXT NOT NULL)
+                    user_name TEXT PRIMARY KEY, at BIGINT NOT NULL, position BIGINT NOT NULL,
+                    messages BIGINT NOT NULL, done INTEGER NOT NULL, remains TEXT NOT NULL)
                 """,
         ];
 
@@ -41,14 +42,17 @@ internal sealed class ErasureTable(StoreAddress store)
 
     private string Joined => $"{_table} e LEFT JOIN {_completions} c ON c.user_name = e.user_name AND c.at = e.at";
 
-    /// <summary>An erasure that is under way goes on; a finished one begins again.</summary>
+    /// <summary>
+    /// Requests an erasure. One that is in progress continues, and a finished one starts again. It also deletes
+    /// completed requests beyond the newest 1,000.
+    /// </summary>
     public Task RequestAsync(StoreSession db, string user) =>
         db.RunAllAsync([
             new(
                 $"""
                 DELETE FROM {_table} WHERE done = 1 AND (user_name = @user OR user_name IN (
                     SELECT e.user_name FROM {Joined}
-                    WHERE {IsComplete} AND e.at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {Kept})))
+                    WHERE {IsComplete} AND e.at < (SELECT at FROM {_table} ORDER BY at DESC LIMIT 1 OFFSET {MaxKept})))
                 """,
                 ("user", user)
             ),
@@ -68,39 +72,48 @@ internal sealed class ErasureTable(StoreAddress store)
     public async Task<UserErasure?> FindAsync(StoreSession db, string user) =>
         (await ReadAsync(db, "WHERE e.user_name = @user", ("user", user)).ConfigureAwait(false)).FirstOrDefault();
 
-    /// <summary>Those that are not complete: first the requests that somebody may wait for, then the oldest.</summary>
+    /// <summary>
+    /// Reads the incomplete erasures, the oldest first. Those that are not yet reported as done come before the others,
+    /// because a caller may be waiting for them.
+    /// </summary>
     public Task<List<UserErasure>> OpenAsync(StoreSession db) =>
-        ReadAsync(db, $"WHERE NOT {IsComplete} ORDER BY e.done, e.at LIMIT {Kept}");
+        ReadAsync(db, $"WHERE NOT {IsComplete} ORDER BY e.done, e.at LIMIT {MaxKept}");
 
     public Task<List<UserErasure>> NewestAsync(StoreSession db, int most) =>
         ReadAsync(db, $"ORDER BY e.at DESC LIMIT {most}");
 
-    /// <summary>The position up to which the events of an id are those of an erased user; 0 for none.</summary>
-    public async Task<long> ErasedUpToAsync(StoreReader reader, string user) => (
-            await reader
-                .ReadAsync(
-                    new StoreStatement(
-                        $"""
-                        SELECT position FROM {_completions} WHERE user_name = @user
-                        UNION ALL SELECT position FROM {_table} WHERE user_name = @user AND done = 1
-                        """,
-                        ("user", user)
-                    ),
-                    row => row.GetInt64(0)
-                )
-                .ConfigureAwait(false)
-        ).DefaultIfEmpty().Max();
+    /// <summary>
+    /// Returns the journal position up to which the events of an id belong to an erased user, or 0 for none.
+    /// </summary>
+    public async Task<long> ErasedUpToAsync(StoreReader reader, string user)
+    {
+        var query = new StoreStatement(
+            $"""
+            SELECT position FROM {_completions} WHERE user_name = @user
+            UNION ALL SELECT position FROM {_table} WHERE user_name = @user AND done = 1
+            """,
+            ("user", user)
+        );
+        var positions = await reader.ReadAsync(query, row => row.GetInt64(0)).ConfigureAwait(false);
+        return positions.DefaultIfEmpty().Max();
+    }
 
     public StoreStatement Advance(UserErasure erasure, long position, long messages) =>
         new(
-            $"UPDATE {_table} SET position = @position, messages = messages + @messages WHERE user_name = @user AND at = @at AND position < @position",
+            $"""
+            UPDATE {_table} SET position = @position, messages = messages + @messages
+            WHERE user_name = @user AND at = @at AND position < @position
+            """,
             [("position", position), ("messages", messages), .. KeyOf(erasure)]
         );
 
     public StoreStatement[] Finish(UserErasure erasure, string remains) =>
         [
             new(
-                $"UPDATE {_table} SET done = 1, remains = @remains, position = {_lastPosition} WHERE user_name = @user AND at = @at",
+                $"""
+                UPDATE {_table} SET done = 1, remains = @remains, position = {_lastPosition}
+                WHERE user_name = @user AND at = @at
+                """,
                 [("remains", remains), .. KeyOf(erasure)]
             ),
             Complete(erasure),
@@ -109,7 +122,8 @@ internal sealed class ErasureTable(StoreAddress store)
     public StoreStatement Complete(UserErasure erasure) =>
         new(
             $"""
-            INSERT INTO {_completions} SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
+            INSERT INTO {_completions}
+            SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
             ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, position = excluded.position, complete = 1
             """,
             [.. KeyOf(erasure)]
@@ -118,9 +132,10 @@ internal sealed class ErasureTable(StoreAddress store)
     private static (string, object)[] KeyOf(UserErasure erasure) =>
         [("user", erasure.User), ("at", erasure.RequestedAt.ToUnixTimeMilliseconds())];
 
-    private static UserErasure ErasureOf(DbDataReader row)
+    private static UserErasure ReadErasure(DbDataReader row)
     {
-        // What 0.2.1 has taken and called done stays done, while it is completed in the background.
+        // A request that 0.2.1 accepted and recorded as done has no completion row. It stays done while it is completed
+        // in the background.
         var isDone = row.GetInt32(4) == 1 && (row.IsDBNull(6) || row.GetInt32(6) == 1);
         return new UserErasure(row.GetString(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)))
         {
@@ -133,10 +148,13 @@ internal sealed class ErasureTable(StoreAddress store)
         };
     }
 
-    private Task<List<UserErasure>> ReadAsync(StoreSession db, string which, params (string, object?)[] values) =>
+    private Task<List<UserErasure>> ReadAsync(StoreSession db, string clauses, params (string, object?)[] values) =>
         db.ReadAsync(
-            ErasureOf,
-            $"SELECT e.user_name, e.at, e.position, e.messages, e.done, e.remains, c.complete, {_lastPosition} FROM {Joined} {which}",
+            ReadErasure,
+            $"""
+            SELECT e.user_name, e.at, e.position, e.messages, e.done, e.remains, c.complete, {_lastPosition}
+            FROM {Joined} {clauses}
+            """,
             values
         );
 }

@@ -6,25 +6,35 @@ using ActorCluster.Rooms;
 
 namespace ActorCluster.UserData;
 
-/// <summary>How a user's export names rooms, files and events (docs/user-data.md).</summary>
+/// <summary>
+/// Defines how a user's export represents rooms, files and events. This is a documented format; see docs/user-data.md.
+/// </summary>
 internal static class ExportJson
 {
-    /// <summary>The endings of the empty entries of files whose content is gone or damaged, or cannot be read now.</summary>
-    public const string Lost = ".lost",
-        Unreadable = ".unreadable";
+    /// <summary>The suffix of the empty entry for a file whose content is lost or damaged.</summary>
+    public const string Lost = ".lost";
 
-    /// <summary>What ext4 and most other file systems take.</summary>
-    private const int NameBytesMax = 255;
+    /// <summary>The suffix of the empty entry for a file whose content cannot be read at the moment.</summary>
+    public const string Unreadable = ".unreadable";
 
-    private const int ExtensionBytesMax = 32;
+    /// <summary>The longest file name that ext4 and most other file systems accept.</summary>
+    private const int MaxNameBytes = 255;
 
-    /// <summary>Where a file lies in the export. The name must be legal on every system.</summary>
+    private const int MaxExtensionBytes = 32;
+
+    /// <summary>Returns a file's path in the export, with a name that is valid on every operating system.</summary>
     /// <param name="file">The file.</param>
-    /// <param name="ending">Appended to its name.</param>
-    public static string PathOf(RoomFile file, string ending = "") =>
-        $"files/{file.Id}/{Shortened(string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c)) + ending)}";
+    /// <param name="suffix">A suffix for the file's name.</param>
+    public static string PathOf(RoomFile file, string suffix = "")
+    {
+        var name = string.Concat(file.Name.Select(c => "<>:\"|?*".Contains(c) ? '_' : c));
+        return $"files/{file.Id}/{Truncate(name + suffix)}";
+    }
 
-    /// <summary>No upload is empty, so this tells a missing file from one that has such an ending by itself.</summary>
+    /// <summary>
+    /// Returns whether an entry stands for a missing file. No upload is empty, so the length distinguishes it from a
+    /// file whose own name has such a suffix.
+    /// </summary>
     public static bool IsMissing(ZipArchiveEntry entry) =>
         entry.Length == 0 && Path.GetExtension(entry.Name) is Lost or Unreadable;
 
@@ -35,12 +45,15 @@ internal static class ExportJson
         json.WriteString(field, kind == RoomKind.Direct ? RoomKey.OtherOf(room, user) : RoomKey.NameOf(room));
     }
 
-    /// <summary>Unlike in an item, an act has a capital letter, a reply is also in <c>of</c>, and <c>files</c> lists paths.</summary>
+    /// <summary>
+    /// Writes one event. The format differs from that of the client protocol: <c>act</c> begins with a capital letter,
+    /// the target of a reply is also in <c>of</c>, and <c>files</c> lists paths.
+    /// </summary>
     public static void WriteEvent(
         Utf8JsonWriter json,
         string room,
         RoomItem item,
-        IReadOnlyDictionary<string, string>? endings = null
+        IReadOnlyDictionary<string, string>? suffixes = null
     )
     {
         var facts = item.Event.Describe();
@@ -56,22 +69,23 @@ internal static class ExportJson
         {
             json.WriteStartArray("files");
             foreach (var file in facts.Files)
-                json.WriteStringValue(PathOf(file, endings?.GetValueOrDefault(file.Id) ?? ""));
+                json.WriteStringValue(PathOf(file, suffixes?.GetValueOrDefault(file.Id) ?? ""));
             json.WriteEndArray();
             facts.WriteFiles(json, "attachments");
         }
         json.WriteEndObject();
     }
 
-    /// <summary>Keeps the extension, and cuts between characters.</summary>
-    private static string Shortened(string name)
+    /// <summary>Truncates a name at a character boundary, and keeps its extension.</summary>
+    private static string Truncate(string name)
     {
-        if (Encoding.UTF8.GetByteCount(name) <= NameBytesMax)
+        if (Encoding.UTF8.GetByteCount(name) <= MaxNameBytes)
             return name;
-        var extension =
-            Path.GetExtension(name) is var own && Encoding.UTF8.GetByteCount(own) <= ExtensionBytesMax ? own : "";
-        var room = NameBytesMax - Encoding.UTF8.GetByteCount(extension);
-        return string.Concat(name.EnumerateRunes().TakeWhile(rune => (room -= rune.Utf8SequenceLength) >= 0))
+        var extension = Path.GetExtension(name);
+        if (Encoding.UTF8.GetByteCount(extension) > MaxExtensionBytes)
+            extension = "";
+        var bytesLeft = MaxNameBytes - Encoding.UTF8.GetByteCount(extension);
+        return string.Concat(name.EnumerateRunes().TakeWhile(rune => (bytesLeft -= rune.Utf8SequenceLength) >= 0))
             + extension;
     }
 }

@@ -8,27 +8,33 @@ using Akka.Actor;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Has every member drop what it remembers of an erased user's rows.</summary>
+/// <summary>Makes every cluster member drop an erased user's data from its in-memory caches.</summary>
 internal sealed class NodeCaches(NodeState node, ActorSystem system)
 {
     private const string ActorName = "actorcluster-erasure";
-    private static readonly TimeSpan s_answersWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Lets this node answer. An order is the user's id.</summary>
+    /// <summary>
+    /// Starts the actor that serves such requests on this node. A request is the user's id as a string.
+    /// </summary>
     public static void Serve(ActorSystem system, ChatHost host) =>
-        system.ActorOf(Props.Create(() => new Dropper(host)), ActorName);
+        system.ActorOf(Props.Create(() => new CacheDropActor(host)), ActorName);
 
-    /// <summary>Passes over members of a release that cannot do it. Their update empties their memory.</summary>
-    /// <exception cref="HostException">A member has not confirmed it.</exception>
+    /// <summary>
+    /// Sends the request to all members, and waits for their replies. Members of an older release are skipped; their
+    /// update restarts them, which clears their caches.
+    /// </summary>
+    /// <exception cref="HostException">A member has not replied.</exception>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
     public async Task DropAsync(string user, CancellationToken stop)
     {
-        // Not the last heartbeat's snapshot: a node that has joined since may hold the rows already.
+        // Read the membership table instead of using the last heartbeat's snapshot, because a node that has joined
+        // since may already have cached the user's data.
         var snapshot = await node.Membership!.Table.ReadAsync().WaitAsync(stop).ConfigureAwait(false);
         var members = snapshot.Members.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability));
         await Task.WhenAll(members.Select(member => AskAsync(member, user, stop))).ConfigureAwait(false);
 
-        // Feed handlers keep rows for a moment, and are not told.
+        // The feed caches rows for a moment and is not notified, so wait until they have expired.
         await Task.Delay(FreshRows.FreshFor, stop).ConfigureAwait(false);
     }
 
@@ -38,7 +44,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         {
             await system
                 .ActorSelection($"{member.Address}/user/{ActorName}")
-                .Ask<int>(user, s_answersWithin, stop)
+                .Ask<int>(user, s_replyTimeout, stop)
                 .ConfigureAwait(false);
         }
         catch (AskTimeoutException)
@@ -47,14 +53,14 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         }
     }
 
-    private sealed class Dropper(ChatHost host) : UntypedActor
+    private sealed class CacheDropActor(ChatHost host) : UntypedActor
     {
         protected override void OnReceive(object message)
         {
             if (message is not string user)
                 return;
             host.Erased(user);
-            Sender.Tell(1); // A number needs no serializer of ours.
+            Sender.Tell(1); // The reply is a number, because that needs no custom serializer.
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace ActorCluster.Users;
 
-/// <summary>Nothing is stored of the id that was to be exported or erased.</summary>
+/// <summary>Nothing is stored about the user id that was to be exported or erased.</summary>
 public sealed class UnknownUserException : ArgumentException
 {
     internal const string Code = "UnknownUser";
@@ -11,7 +11,9 @@ public sealed class UnknownUserException : ArgumentException
         : this(user, remains: []) { }
 
     /// <param name="user">The id.</param>
-    /// <param name="remains">Where files may be left whose owner the database does not know.</param>
+    /// <param name="remains">
+    /// Descriptions of places that may still hold files whose owner the database does not know.
+    /// </param>
     internal UnknownUserException(string user, IEnumerable<string> remains)
         : base(
             string.Join(

@@ -10,7 +10,10 @@ using ActorCluster.Users;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Carries out the stored erasures, one after the other, on the oldest member that has chat rooms and conferences, or else either.</summary>
+/// <summary>
+/// Carries out the stored erasure requests, one at a time. They run on the oldest member that hosts both chat rooms and
+/// conferences or, if there is none, on the oldest that hosts either.
+/// </summary>
 internal sealed class UserDataFeature(
     NodeState node,
     ChatHost host,
@@ -25,24 +28,30 @@ internal sealed class UserDataFeature(
         new("erased", 1, store => new ErasureTable(store).ForCompletions),
     ];
 
-    private const string Erases = "actorcluster:erasure";
-    private const string ErasesAll = "actorcluster:erasure-all";
-    private static readonly TimeSpan s_lookEvery = TimeSpan.FromSeconds(1);
+    /// <summary>The capability of nodes that host at least one kind of room.</summary>
+    private const string ErasureCapability = "actorcluster:erasure";
 
-    /// <summary>Erasures whose first part this node has done, and that wait for the end of a rolling update.</summary>
+    /// <summary>The capability of nodes that host all kinds of rooms.</summary>
+    private const string FullErasureCapability = "actorcluster:erasure-all";
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// The erasures whose first phase this node has completed, and that wait for the end of a rolling update.
+    /// </summary>
     private readonly HashSet<(string User, DateTimeOffset At)> _waiting = [];
-    private volatile string? _obstacle;
+    private volatile string? _waitingWarning;
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<string?> Warnings => _obstacle is { } obstacle && IsHere() ? [obstacle] : [];
+    public override IEnumerable<string?> Warnings => _waitingWarning is { } warning && IsHere() ? [warning] : [];
 
     public override void Configure(NodeContext context)
     {
         if (kinds.Any(kind => kind.Plan is not null))
-            node.Capabilities.Add(Erases);
+            node.Capabilities.Add(ErasureCapability);
         if (kinds.All(kind => kind.Plan is not null))
-            node.Capabilities.Add(ErasesAll);
+            node.Capabilities.Add(FullErasureCapability);
     }
 
     public override Task BeforeJoiningAsync(NodeContext context)
@@ -53,10 +62,10 @@ internal sealed class UserDataFeature(
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (!node.Capabilities.Contains(Erases))
+        if (!node.Capabilities.Contains(ErasureCapability))
             return;
         context.Run(
-            new("erasure", "The erasure of a user waits", s_lookEvery, stop => EraseAllAsync(context, stop))
+            new("erasure", "The erasure of a user waits", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
                 IsHere = IsHere,
                 StepMax = TimeSpan.FromHours(1),
@@ -67,23 +76,29 @@ internal sealed class UserDataFeature(
     }
 
     private bool IsHere() =>
-        node.IsSelf(TaskPlacement.OldestWith(node, ErasesAll) ?? TaskPlacement.OldestWith(node, Erases));
+        node.IsSelf(
+            TaskPlacement.OldestWith(node, FullErasureCapability) ?? TaskPlacement.OldestWith(node, ErasureCapability)
+        );
 
-    /// <summary>An erasure that fails holds up no other. Its error is thrown once the others have had their turn.</summary>
+    /// <summary>
+    /// Runs the incomplete erasures. A failing erasure does not block the others; its error is thrown after they have
+    /// run.
+    /// </summary>
     private async Task<NextStep> EraseAllAsync(NodeContext context, CancellationToken stop)
     {
-        var open = await node.AdminLine.ReadAsync(new ErasureTable(node.Store).OpenAsync).ConfigureAwait(false);
-        var older = node.MemberWithout(EraseCodec.Capability);
-        if (older is null)
+        var incomplete = await node.AdminLine.ReadAsync(new ErasureTable(node.Store).OpenAsync).ConfigureAwait(false);
+        var outdatedNode = node.MemberWithout(EraseCodec.Capability);
+        if (outdatedNode is null)
             _waiting.Clear();
         ExceptionDispatchInfo? failure = null;
-        foreach (var erasure in open)
+        foreach (var erasure in incomplete)
         {
             try
             {
-                await EraseAsync(erasure, context, allCanFinish: older is null, stop).ConfigureAwait(false);
+                await EraseAsync(erasure, context, allCanFinish: outdatedNode is null, stop).ConfigureAwait(false);
 
-                // One old request at a time, so that a new one does not wait for a thousand of them.
+                // Complete only one request of 0.2.1 in each step, so that a new request does not wait for a thousand
+                // of them.
                 if (erasure.IsContentErased)
                     break;
             }
@@ -93,10 +108,11 @@ internal sealed class UserDataFeature(
             }
         }
 
-        _obstacle =
-            older is null || open.Count == 0
+        _waitingWarning =
+            outdatedNode is null || incomplete.Count == 0
                 ? null
-                : $"The erasure of a user waits: node {older} runs an older release. It is completed once all nodes are updated.";
+                : $"The erasure of a user waits: node {outdatedNode} runs an older release. "
+                    + "It is completed once all nodes are updated.";
         failure?.Throw();
         return NextStep.AfterPeriod;
     }

@@ -10,17 +10,21 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Writes one user's data as a ZIP file (docs/user-data.md). It is JSON, so no spreadsheet takes a text for a formula.</summary>
+/// <summary>
+/// Writes one user's data as a ZIP file; see docs/user-data.md. The data is JSON instead of CSV, so that no spreadsheet
+/// interprets a text as a formula.
+/// </summary>
 internal sealed class UserExport(string user, RoomJournal journal)
 {
     /// <summary>
-    /// A smaller file is compared before its entry is begun, since that cannot be taken back. For a larger one, the export may be
-    /// silent for so long that a proxy ends it, so that is risked only while it has a former copy.
+    /// A file up to this size is verified before its ZIP entry is started, because an entry cannot be taken back.
+    /// Verifying a larger file could leave the response idle until a proxy closes it, so that is done only if the file
+    /// has a previous copy to fall back on.
     /// </summary>
-    private const long ComparedFirstBytesMax = 16 << 20;
+    private const long MaxBytesVerifiedFirst = 16 << 20;
 
-    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(1);
-    private static readonly JsonWriterOptions s_readable = new()
+    private static readonly TimeSpan s_keepAliveInterval = TimeSpan.FromSeconds(1);
+    private static readonly JsonWriterOptions s_jsonOptions = new()
     {
         Indented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -28,19 +32,20 @@ internal sealed class UserExport(string user, RoomJournal journal)
 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
 
-    /// <summary>The ending of each file that is left out, by its id.</summary>
-    private readonly Dictionary<string, string> _missing = [];
+    /// <summary>The entry suffix of each file that is left out, by file id.</summary>
+    private readonly Dictionary<string, string> _missingSuffixes = [];
 
     public async Task WriteAsync(Stream target, CancellationToken cancel)
     {
-        // Before the first byte, a caller over HTTP can still be told the cause.
+        // Probe the stores first: until the first byte is sent, an HTTP caller can still get a proper error response.
         await new FileInventory(journal.Files.Contents).ProbeStoresOfAsync(user).ConfigureAwait(false);
 
-        // Not disposed after a failure: that would finish the file, and a part would look like the whole.
+        // The archive is not disposed after a failure. That would finish the file, and a partial export would look
+        // complete.
         var zip = new ZipArchive(target, ZipArchiveMode.Create, leaveOpen: true);
         await AddAsync(zip, "profile.json", (json, _) => WriteProfileAsync(json)).ConfigureAwait(false);
 
-        // The files come first, because the messages name each by its path.
+        // The files come first, because the messages refer to each file by its final path.
         await foreach (var file in journal.Files.OfUserAsync(user).ConfigureAwait(false))
             await AddAsync(zip, file, cancel).ConfigureAwait(false);
         await AddAsync(zip, "messages.json", (json, entry) => WriteMessagesAsync(json, entry, cancel))
@@ -51,21 +56,23 @@ internal sealed class UserExport(string user, RoomJournal journal)
     private static async Task AddAsync(ZipArchive zip, string name, Func<Utf8JsonWriter, Stream, Task> write)
     {
         await using var entry = zip.CreateEntry(name).Open();
-        await using var json = new Utf8JsonWriter(entry, s_readable);
+        await using var json = new Utf8JsonWriter(entry, s_jsonOptions);
         await write(json, entry).ConfigureAwait(false);
     }
 
     private async Task AddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
-        if (await TryAddAsync(zip, file, cancel).ConfigureAwait(false) is { } ending)
-            await zip.CreateEntry(ExportJson.PathOf(file, _missing[file.Id] = ending))
-                .Open()
-                .DisposeAsync()
-                .ConfigureAwait(false);
+        if (await TryAddAsync(zip, file, cancel).ConfigureAwait(false) is not { } suffix)
+            return;
+        _missingSuffixes[file.Id] = suffix;
+        await zip.CreateEntry(ExportJson.PathOf(file, suffix)).Open().DisposeAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Returns the ending of a file that is left out; else null. An entry whose file turns out damaged lacks its end.</summary>
-    /// <exception cref="HostException">The database or a whole store has failed.</exception>
+    /// <summary>
+    /// Adds a file's content. Returns null on success, and otherwise the suffix for the entry that marks the file as
+    /// missing. If damage is found while copying, the started entry stays truncated.
+    /// </summary>
+    /// <exception cref="HostException">The database or a whole file store failed.</exception>
     private async Task<string?> TryAddAsync(ZipArchive zip, RoomFile file, CancellationToken cancel)
     {
         var contents = journal.Files.Contents;
@@ -73,7 +80,7 @@ internal sealed class UserExport(string user, RoomJournal journal)
             return ExportJson.Lost;
         var spares = new SpareCopies(contents);
         var check =
-            file.Bytes <= ComparedFirstBytesMax || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
+            file.Bytes <= MaxBytesVerifiedFirst || await spares.HasFormerAsync(stored, cancel).ConfigureAwait(false)
                 ? contents.CompareAsync(stored, cancel)
                 : contents.CheckAsync(stored, cancel);
         if (await check.ConfigureAwait(false) is not { } problem)
@@ -121,12 +128,16 @@ internal sealed class UserExport(string user, RoomJournal journal)
         }
 
         json.WriteStartArray("blocked");
-        for (
-            var after = "";
-            await journal.Conversations.BlockedByAsync(user, after: after).ConfigureAwait(false) is [.., var last] some;
-            after = last
+        var after = "";
+        while (
+            await journal.Conversations.BlockedByAsync(user, after: after).ConfigureAwait(false)
+                is [.., var last] blocked
         )
-            some.ForEach(json.WriteStringValue);
+        {
+            blocked.ForEach(json.WriteStringValue);
+            after = last;
+        }
+
         json.WriteEndArray();
         json.WriteStartArray("rooms");
         for (
@@ -159,13 +170,13 @@ internal sealed class UserExport(string user, RoomJournal journal)
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
             foreach (var row in found.Where(row => Erased.IsOfPresentOwner(row, user, erasedUpTo)))
-                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missing);
+                ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missingSuffixes);
 
             if (json.BytesPending > 0)
                 sinceSent.Restart();
-            if (sinceSent.Elapsed > s_silenceMax)
+            if (sinceSent.Elapsed > s_keepAliveInterval)
             {
-                // JSON ignores a space, and a proxy would end an answer that stays silent.
+                // Send a space, which JSON ignores, so that a proxy does not close an idle response.
                 await entry.WriteAsync(" "u8.ToArray(), cancel).ConfigureAwait(false);
                 sinceSent.Restart();
             }

@@ -8,51 +8,63 @@ using Google.Protobuf;
 
 namespace ActorCluster.UserData;
 
-/// <summary>An event that a user did, or a message with a reaction of theirs.</summary>
-/// <param name="Position">Its <c>ordering</c>.</param>
-/// <param name="Room">Its room's key.</param>
-/// <param name="Seq">Its sequence number.</param>
-/// <param name="Stored">The event.</param>
-/// <param name="Bytes">As the row has it.</param>
+/// <summary>
+/// A journal row that concerns a user: an event that they caused, or a message that has their reaction.
+/// </summary>
+/// <param name="Position">The row's journal position (<c>ordering</c>).</param>
+/// <param name="Room">The room's key.</param>
+/// <param name="Seq">The event's sequence number.</param>
+/// <param name="Stored">The decoded event.</param>
+/// <param name="Bytes">The event's stored bytes.</param>
 internal sealed record UserRow(long Position, string Room, long Seq, StoredEvent Stored, byte[] Bytes);
 
-/// <summary>Finds one user's rows by reading the whole journal, a slice at a time. No index would pay for so rare a question.</summary>
+/// <summary>
+/// Finds one user's rows by scanning the whole journal, a slice at a time. This query is too rare to justify an index.
+/// </summary>
 internal sealed class UserRows(StoreAddress store, StoreReader reader, string user)
 {
-    private const int PositionsMax = 20_000;
-    private const int RowsMax = 2_000;
+    private const int PositionsPerSlice = 20_000;
+    private const int MaxRowsPerSlice = 2_000;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
-    /// <summary>Also finds the events that do something to the user, such as an invitation.</summary>
+    /// <summary>Whether to also find the events whose target is the user, such as an invitation.</summary>
     public bool AlsoAsTarget { get; init; }
 
-    /// <summary>Leaves out messages, which are most of the journal.</summary>
+    /// <summary>Whether to leave out messages, which make up most of the journal.</summary>
     public bool SkipsMessages { get; init; }
 
-    /// <summary>How many rows with the user's id in their bytes could not be read.</summary>
+    /// <summary>The number of rows that contain the user's id but could not be decoded.</summary>
     public int Damaged { get; private set; }
 
-    /// <summary>The user to whom an event does something; empty for none.</summary>
-    public static string TargetOf(RoomEvent happened) =>
-        happened switch
+    /// <summary>Returns the user who is the target of an event, or an empty string for none.</summary>
+    public static string TargetOf(RoomEvent roomEvent) =>
+        roomEvent switch
         {
             ManagedEvent managed => managed.Whom,
-            ConferenceEvent.Did did => did.Whom,
+            ConferenceEvent.Did action => action.Whom,
             _ => "",
         };
 
-    /// <summary>The next rows, and the position up to which the journal was read; null at its end.</summary>
+    /// <summary>
+    /// Returns the user's rows in the next slice, and the position up to which the journal was read. Returns null at
+    /// the end of the journal.
+    /// </summary>
     /// <param name="after">The position to continue after.</param>
-    /// <param name="oldest">Older rows are passed over, in ticks.</param>
+    /// <param name="oldest">A time in ticks. Rows that were written earlier are skipped.</param>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    /// <exception cref="InvalidDataException">A later release wrote one of them.</exception>
+    /// <exception cref="InvalidDataException">One of the rows was written by a later release.</exception>
     public async Task<(List<UserRow> Rows, long Reached)?> NextAsync(long after, long oldest = 0)
     {
         var ends = await reader
             .ReadAsync(
                 new StoreStatement(
-                    $"SELECT max(ordering) FROM (SELECT ordering FROM {_journal} WHERE ordering > @after ORDER BY ordering LIMIT {PositionsMax}) slice",
+                    $"""
+                    SELECT max(ordering) FROM (
+                        SELECT ordering FROM {_journal} WHERE ordering > @after
+                        ORDER BY ordering LIMIT {PositionsPerSlice}
+                    ) slice
+                    """,
                     ("after", after)
                 ),
                 row => row.IsDBNull(0) ? 0 : row.GetInt64(0)
@@ -61,30 +73,36 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
         if (ends is not [> 0 and var last])
             return null;
 
+        var containsUser = store.Sql.HasBytes("message", "user");
+        var exceptMessages = SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "";
         var rows = await reader
             .ReadAsync(
                 new StoreStatement(
                     $"""
                     SELECT ordering, persistence_id, sequence_number, manifest, message FROM {_journal}
-                    WHERE ordering > @after AND ordering <= @last AND created >= @oldest AND {store.Sql.HasBytes(
-                        "message",
-                        "user"
-                    )}
-                    {(SkipsMessages ? $"AND manifest <> '{RoomWire.Message}'" : "")}
-                    ORDER BY ordering LIMIT {RowsMax}
+                    WHERE ordering > @after AND ordering <= @last AND created >= @oldest AND {containsUser}
+                    {exceptMessages}
+                    ORDER BY ordering LIMIT {MaxRowsPerSlice}
                     """,
                     ("after", after),
                     ("last", last),
                     ("oldest", oldest),
                     ("user", Encoding.UTF8.GetBytes(user))
                 ),
-                row => (Position: row.GetInt64(0), Row: JournalSchema.IsOfARoom(row.GetString(1)) ? RowOf(row) : null)
+                row =>
+                    (
+                        Position: row.GetInt64(0),
+                        Row: JournalSchema.IsOfARoom(row.GetString(1)) ? ParseIfOfUser(row) : null
+                    )
             )
             .ConfigureAwait(false);
-        return ([.. rows.Select(read => read.Row).OfType<UserRow>()], rows.Count == RowsMax ? rows[^1].Position : last);
+        return (
+            [.. rows.Select(read => read.Row).OfType<UserRow>()],
+            rows.Count == MaxRowsPerSlice ? rows[^1].Position : last
+        );
     }
 
-    private UserRow? RowOf(DbDataReader row)
+    private UserRow? ParseIfOfUser(DbDataReader row)
     {
         var bytes = row.GetFieldValue<byte[]>(4);
         StoredEvent stored;
@@ -98,10 +116,11 @@ internal sealed class UserRows(StoreAddress store, StoreReader reader, string us
             return null;
         }
 
-        return
+        var concernsUser =
             stored.Event.User == user
             || (AlsoAsTarget && TargetOf(stored.Event) == user)
-            || (stored.Event is SaidEvent said && said.HasReactionOf(user))
+            || (stored.Event is SaidEvent message && message.HasReactionOf(user));
+        return concernsUser
             ? new UserRow(row.GetInt64(0), RoomJournal.RoomOf(row.GetString(1)), row.GetInt64(2), stored, bytes)
             : null;
     }

@@ -12,16 +12,18 @@ using Google.Protobuf;
 
 namespace ActorCluster.UserData;
 
-/// <summary>Finds where an id is stored, without waking a room.</summary>
+/// <summary>Finds where a user id is stored, by reading the database without starting any room's actor.</summary>
 /// <remarks>Each call throws <see cref="DbException"/> if the database is unavailable.</remarks>
 internal sealed class UserTraces(StoreAddress store, StoreReader reader, string user)
 {
-    private const int SnapshotsAtOnce = 100;
-    private const int RowsAtOnce = 1_000;
+    private const int SnapshotsPerQuery = 100;
+    private const int RowsPerQuery = 1_000;
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
 
-    /// <summary>Whether anything is stored of the id. It takes a read of the whole journal to say no.</summary>
+    /// <summary>
+    /// Returns whether anything is stored about the id. Returning false takes a scan of the whole journal.
+    /// </summary>
     public async Task<bool> AnyAsync(CancellationToken cancel)
     {
         string[] tables =
@@ -47,27 +49,39 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         return false;
     }
 
-    /// <summary>The keys of the rooms that name the id, a few at a time. A room may come more than once.</summary>
-    /// <remarks>The journal comes first, because the retention moves events from there into snapshots.</remarks>
+    /// <summary>
+    /// Yields, in batches, the keys of the rooms that refer to the id. A room may occur more than once.
+    /// </summary>
+    /// <remarks>
+    /// The journal is searched before the snapshots, because the retention moves events from the journal into
+    /// snapshots.
+    /// </remarks>
     public async IAsyncEnumerable<List<string>> RoomsAsync(
         bool skipsMessages,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        foreach (
-            var source in new[] { InJournalAsync(skipsMessages, cancel), InSnapshotsAsync(cancel), ListedAsync(cancel) }
-        )
+        IAsyncEnumerable<List<string>>[] sources =
+        [
+            InJournalAsync(skipsMessages, cancel),
+            InSnapshotsAsync(cancel),
+            ListedAsync(cancel),
+        ];
+        foreach (var source in sources)
         {
             await foreach (var rooms in source.ConfigureAwait(false))
                 yield return rooms;
         }
     }
 
-    /// <summary>The keys of the rooms in the user's own list, a few at a time.</summary>
+    /// <summary>Yields, in batches, the keys of the rooms in the user's own room list.</summary>
     public async IAsyncEnumerable<List<string>> ListedAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        var page =
-            $"SELECT room FROM {store.Table(RoomSchema.Members)} WHERE user_name = @user AND room > @after ORDER BY room LIMIT {RowsAtOnce}";
+        var page = $"""
+            SELECT room FROM {store.Table(RoomSchema.Members)}
+            WHERE user_name = @user AND room > @after
+            ORDER BY room LIMIT {RowsPerQuery}
+            """;
         for (var after = ""; ; cancel.ThrowIfCancellationRequested())
         {
             var ids = await reader
@@ -80,13 +94,21 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
         }
     }
 
-    /// <summary>The command that takes from the id only what it had in a room at a position of the journal.</summary>
-    /// <returns>Null if the room is younger, or if its events since then have begun to expire, so that nobody can tell.</returns>
+    /// <summary>
+    /// Returns the command that removes only the rights that the id had in a room at a given journal position.
+    /// </summary>
+    /// <returns>
+    /// Null if the room was created later, or if its events up to that position have expired, so that the rights at
+    /// that time cannot be determined.
+    /// </returns>
     public async Task<EraseCommand?> AsOfAsync(string room, long position)
     {
         var id = RoomJournal.IdOf(room);
         var last = new StoreStatement(
-            $"SELECT coalesce(max(sequence_number), 0) FROM {_journal} WHERE persistence_id = @id AND ordering + 0 <= @position",
+            $"""
+            SELECT coalesce(max(sequence_number), 0) FROM {_journal}
+            WHERE persistence_id = @id AND ordering + 0 <= @position
+            """,
             ("id", id),
             ("position", position)
         );
@@ -94,14 +116,14 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             return null;
 
         var kind = RoomKey.KindOf(room);
+        var onlyRelevant =
+            kind == RoomKind.Direct
+                ? ""
+                : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}";
         var later = new StoreStatement(
             $"""
             SELECT manifest, message FROM {_journal} WHERE persistence_id = @id AND sequence_number > @upTo
-            {(
-                kind == RoomKind.Direct
-                    ? ""
-                    : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}"
-            )}
+            {onlyRelevant}
             """,
             ("id", id),
             ("upTo", upTo),
@@ -113,10 +135,8 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
                 var kept = Gains.None;
                 while (await rows.ReadAsync().ConfigureAwait(false))
                 {
-                    if (
-                        Readable(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1))) is
-                        { } stored
-                    )
+                    var stored = TryDecode(() => RoomWire.ReadEvent(rows.GetString(0), rows.GetFieldValue<byte[]>(1)));
+                    if (stored is not null)
                         kept |= Erased.GainsBy(stored.Event, kind, user);
                 }
 
@@ -125,8 +145,10 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             .ConfigureAwait(false);
     }
 
-    /// <summary>Null for a damaged row, which stops its room and must not stop an erasure.</summary>
-    private static T? Readable<T>(Func<T> read)
+    /// <summary>
+    /// Decodes a row, or returns null if it is damaged. A damaged row stops its room, but must not stop an erasure.
+    /// </summary>
+    private static T? TryDecode<T>(Func<T> read)
         where T : class
     {
         try
@@ -158,13 +180,11 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
 
     private async IAsyncEnumerable<List<string>> InSnapshotsAsync([EnumeratorCancellation] CancellationToken cancel)
     {
+        var containsUser = store.Sql.HasBytes("snapshot", "user");
         var page = $"""
             SELECT persistence_id, snapshot FROM {store.Table(JournalSchema.Snapshots)}
-            WHERE persistence_id > @after AND manifest = '{RoomWire.Snapshot}' AND {store.Sql.HasBytes(
-                "snapshot",
-                "user"
-            )}
-            ORDER BY persistence_id LIMIT {SnapshotsAtOnce}
+            WHERE persistence_id > @after AND manifest = '{RoomWire.Snapshot}' AND {containsUser}
+            ORDER BY persistence_id LIMIT {SnapshotsPerQuery}
             """;
         for (var after = ""; ; cancel.ThrowIfCancellationRequested())
         {
@@ -181,12 +201,15 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
     }
 
     private bool HasUser(byte[] bytes) =>
-        Readable(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
+        TryDecode(() => RoomWire.ReadSnapshot(RoomWire.Snapshot, bytes)) is { Charter: var charter } snapshot
         && (
             snapshot.CreatedBy == user
             || charter.LastOwner == user
             || snapshot.Members.Any(member => member.User == user)
             || charter.Invited.Concat(charter.FormerGuests).Concat(charter.Blockers).Contains(user)
-            || (snapshot.State is ConferenceState conference && conference.People.Any(person => person.Name == user))
+            || (
+                snapshot.State is ConferenceState conference
+                && conference.People.Any(participant => participant.Name == user)
+            )
         );
 }

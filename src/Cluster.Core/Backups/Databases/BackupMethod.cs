@@ -1,0 +1,51 @@
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Copies, verifies and restores one kind of database: PostgreSQL or SQLite.</summary>
+internal abstract class BackupMethod
+{
+    public static BackupMethod For(bool isPostgres) =>
+        isPostgres ? new PostgresBackupMethod() : new SqliteBackupMethod();
+
+    /// <summary>
+    /// Checks that this machine can copy the database. Returns the server's major version, or 0 for SQLite.
+    /// </summary>
+    public abstract Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel);
+
+    /// <summary>Writes a consistent copy to a file, and returns how many rows each of its tables has.</summary>
+    public abstract Task<SortedDictionary<string, long>> CopyAsync(
+        WholeStore source,
+        string file,
+        CancellationToken cancel
+    );
+
+    /// <summary>Has the database engine read all of a backup's database copy.</summary>
+    /// <exception cref="BackupException">The copy is damaged.</exception>
+    public abstract Task VerifyAsync(Backup backup, CancellationToken cancel);
+
+    /// <summary>Reads all pieces of the given files from a backup's database copy, in any order.</summary>
+    /// <exception cref="BackupException">The copy cannot be read.</exception>
+    public abstract Task ReadPiecesAsync(
+        Backup backup,
+        IReadOnlySet<string> files,
+        Action<FilePiece> found,
+        CancellationToken cancel
+    );
+
+    /// <summary>
+    /// Returns whether an earlier run has already restored this backup's tables, so that only the files remain to be
+    /// restored. It changes nothing.
+    /// </summary>
+    /// <exception cref="BackupException">The target contains other data.</exception>
+    public abstract Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store);
+
+    /// <summary>Restores the tables of a verified backup, together with a <see cref="RestoreMarker"/>.</summary>
+    /// <returns>The names of the tables that were left out.</returns>
+    public abstract Task<IReadOnlyList<string>> RestoreAsync(
+        Backup backup,
+        StoreAddress store,
+        IReadOnlyList<Migration> schema,
+        CancellationToken cancel
+    );
+}

@@ -1,0 +1,81 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Npgsql;
+
+namespace ActorCluster.Backups;
+
+/// <summary>
+/// Translates Npgsql's connection settings into the environment variables of PostgreSQL's client programs.
+/// </summary>
+internal static partial class LibpqSettings
+{
+    /// <summary>Returns the variables. A null value means that the variable is not set.</summary>
+    /// <param name="server">
+    /// An open connection. If the connection string names several hosts, this connection's host is used.
+    /// </param>
+    /// <param name="text">The connection string.</param>
+    /// <param name="password">The password, or null to look in the environment and the password file.</param>
+    public static IEnumerable<(string Name, string? Value)> Of(
+        NpgsqlConnection server,
+        NpgsqlConnectionStringBuilder text,
+        string? password
+    ) =>
+        [
+            ("PGHOST", server.Host?.Trim('[', ']')),
+            ("PGPORT", $"{server.Port}"),
+            ("PGDATABASE", server.Database),
+            ("PGUSER", server.UserName),
+            ("PGPASSWORD", password ?? Environment.GetEnvironmentVariable("PGPASSWORD") ?? FromPassfile(server, text)),
+            ("PGOPTIONS", text.Options),
+            ("PGSSLMODE", ToKebabCase(text.SslMode)),
+            ("PGSSLNEGOTIATION", text.ShouldSerialize("SSL Negotiation") ? ToKebabCase(text.SslNegotiation) : null),
+            ("PGCHANNELBINDING", text.ShouldSerialize("Channel Binding") ? ToKebabCase(text.ChannelBinding) : null),
+            ("PGGSSENCMODE", text.ShouldSerialize("GSS Encryption Mode") ? ToKebabCase(text.GssEncryptionMode) : null),
+            ("PGKRBSRVNAME", text.ShouldSerialize("Kerberos Service Name") ? text.KerberosServiceName : null),
+            (
+                "PGREQUIREAUTH",
+                text.RequireAuth?.Replace(" ", "", StringComparison.Ordinal)
+                    .ToLowerInvariant()
+                    .Replace("scramsha256", "scram-sha-256", StringComparison.Ordinal)
+            ),
+        ];
+
+    /// <summary>
+    /// Returns the password of the first matching line <c>host:port:database:user:password</c>. A field of <c>*</c>
+    /// matches everything.
+    /// </summary>
+    private static string? PasswordIn(IEnumerable<string> lines, string?[] wanted) =>
+        (
+            from line in lines
+            let entry = PassfileLine().Match(line.Trim())
+            where
+                entry.Success
+                && entry
+                    .Groups["key"]
+                    .Captures.Zip(wanted, (key, value) => key.Value == "*" || Unescaped(key) == value)
+                    .All(fits => fits)
+            select Unescaped(entry.Groups["password"])
+        ).FirstOrDefault();
+
+    /// <summary>
+    /// Reads the password from the password file. libpq, unlike Npgsql, ignores a file that other users can read, as is
+    /// usual for a container's secrets.
+    /// </summary>
+    private static string? FromPassfile(NpgsqlConnection server, NpgsqlConnectionStringBuilder settings)
+    {
+        if (
+            (settings.Passfile ?? Environment.GetEnvironmentVariable("PGPASSFILE")) is not { } file
+            || !File.Exists(file)
+        )
+            return null;
+        var user = server.UserName ?? Environment.GetEnvironmentVariable("PGUSER") ?? Environment.UserName;
+        return PasswordIn(File.ReadLines(file), [server.Host, $"{server.Port}", server.Database, user]);
+    }
+
+    private static string Unescaped(Capture field) => Regex.Replace(field.Value, @"\\(.)", "$1");
+
+    private static string ToKebabCase(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+
+    [GeneratedRegex(@"^(?!#)(?:(?<key>(?:\\.|[^:\\])*):){4}(?<password>.*)$")]
+    private static partial Regex PassfileLine();
+}

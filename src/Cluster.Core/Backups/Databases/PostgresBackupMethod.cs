@@ -1,0 +1,168 @@
+using System.Globalization;
+using ActorCluster.Files;
+using ActorCluster.Membership;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Backs up PostgreSQL as a dump of the schema. It restores such a dump, or a backup of SQLite.</summary>
+internal sealed class PostgresBackupMethod : BackupMethod
+{
+    /// <summary>
+    /// The lock timeout. A table that stays locked, for example by a forgotten migration, fails the backup instead of
+    /// blocking it silently.
+    /// </summary>
+    private const string LockTimeout = "30s";
+
+    public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) =>
+        PostgresTools.ExpectVersionOfAsync(source, "pg_dump", cancel);
+
+    /// <summary>Dumps the schema, and counts the rows in the same snapshot.</summary>
+    public override async Task<SortedDictionary<string, long>> CopyAsync(
+        WholeStore source,
+        string file,
+        CancellationToken cancel
+    )
+    {
+        await source
+            .Db.RunAsync($"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL lock_timeout = '{LockTimeout}'")
+            .ConfigureAwait(false);
+        var snapshot = await source.TextAsync("SELECT pg_export_snapshot()").ConfigureAwait(false);
+        string[] arguments =
+        [
+            "--format=custom",
+            $"--schema={source.Address.Schema}",
+            $"--snapshot={snapshot}",
+            $"--file={file}",
+            $"--lock-wait-timeout={LockTimeout}",
+        ];
+        await PostgresTools
+            .RunAsync(PostgresTools.For(source, "pg_dump"), source, arguments, cancel)
+            .ConfigureAwait(false);
+        return await source.RowsAsync().ConfigureAwait(false);
+    }
+
+    public override Task VerifyAsync(Backup backup, CancellationToken cancel) =>
+        PostgresTools.RunAsync("pg_restore", null, ["--file=-", backup.Copy], cancel);
+
+    /// <summary>
+    /// Parses the output of <c>pg_restore</c>, which prints the table in the text format of <c>COPY</c>: one row on
+    /// each line, with tabs between the columns.
+    /// </summary>
+    public override Task ReadPiecesAsync(
+        Backup backup,
+        IReadOnlySet<string> files,
+        Action<FilePiece> found,
+        CancellationToken cancel
+    ) =>
+        PostgresTools.ReadAsync(
+            "pg_restore",
+            ["--data-only", $"--table={FileTables.PiecesName}", "--file=-", backup.Copy],
+            async output =>
+            {
+                using var lines = new StreamReader(output);
+                while (await lines.ReadLineAsync(cancel).ConfigureAwait(false) is { } line)
+                {
+                    if (line.Split('\t') is [var file, var part, var data] && files.Contains(file))
+                        found(
+                            new FilePiece(file, int.Parse(part, CultureInfo.InvariantCulture), ByteaText.Decode(data))
+                        );
+                }
+            },
+            cancel
+        );
+
+    public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
+    {
+        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        return await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is { HasTables: true };
+    }
+
+    public override async Task<IReadOnlyList<string>> RestoreAsync(
+        Backup backup,
+        StoreAddress store,
+        IReadOnlyList<Migration> schema,
+        CancellationToken cancel
+    )
+    {
+        using var target = await WholeStore.OpenAsync(store).ConfigureAwait(false);
+        var server = ((Npgsql.NpgsqlConnection)target.Db.Connection).PostgreSqlVersion.Major;
+        if (server < backup.Manifest.PostgresVersion)
+            throw new BackupException(
+                $"The backup was made from PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. "
+                    + "Restore it into that version or a newer one."
+            );
+        // A backup of 0.2.0 records no version, and may need the newer programs that it was made with.
+        if (backup.Manifest.PostgresVersion > 0)
+            await PostgresTools.ExpectVersionOfAsync(target, "pg_restore", cancel).ConfigureAwait(false);
+        if (!backup.IsPostgres)
+            await PostgresFitness.ExpectUnicodeAsync(target.Db, store).ConfigureAwait(false);
+
+        // A node that starts during the restore waits for this lock.
+        await target.Db.RunAsync($"SELECT pg_advisory_lock({PostgresEngine.SchemaLock})").ConfigureAwait(false);
+        var isDumpLoaded = await RejectIfTakenAsync(target, backup).ConfigureAwait(false) is not null;
+        await PostgresEngine.MakeSchemaAsync(target.Db, store).ConfigureAwait(false);
+
+        // The marker is committed first, because pg_restore commits its own transaction.
+        await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
+        await RestoreMarker.WriteAsync(target, backup, hasTables: false).ConfigureAwait(false);
+        await target.Db.RunAsync("COMMIT").ConfigureAwait(false);
+        if (backup.IsPostgres && !isDumpLoaded)
+        {
+            var program = backup.Manifest.PostgresVersion > 0 ? PostgresTools.For(target, "pg_restore") : "pg_restore";
+            await PostgresTools
+                .RunAsync(
+                    program,
+                    target,
+                    ["--single-transaction", "--no-owner", "--no-privileges", $"--schema={store.Schema}", backup.Copy],
+                    cancel
+                )
+                .ConfigureAwait(false);
+        }
+
+        await target.Db.RunAsync("BEGIN").ConfigureAwait(false);
+        var leftOut = backup.IsPostgres
+            ? []
+            : await SqliteToPostgres.CopyAsync(backup.Copy, target, schema).ConfigureAwait(false);
+
+        // Only the cluster's tables are compared. An application's table may belong to an extension, which is not
+        // dumped, or may have been truncated before its rows were counted.
+        await target
+            .ExpectAsync(backup.Manifest.Rows.Where(table => SqliteToPostgres.IsOurs(table.Key)))
+            .ConfigureAwait(false);
+        await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
+        await RestoreMarker.WriteAsync(target, backup, hasTables: true).ConfigureAwait(false);
+        await target.Db.RunAsync($"ANALYZE {store.Table(JournalSchema.Journal)}; COMMIT").ConfigureAwait(false);
+        return leftOut;
+    }
+
+    /// <summary>Throws if the schema has tables that do not come from an earlier run of this restore.</summary>
+    /// <returns>The marker of an earlier run that has left tables, or null if the schema is empty.</returns>
+    private static async Task<RestoreMarker?> RejectIfTakenAsync(WholeStore target, Backup backup)
+    {
+        var store = target.Address;
+        var tables = await target.TablesAsync().ConfigureAwait(false);
+        if (tables.All(table => table == StorePreparation.HalfRestored))
+            return null;
+        if (await RestoreMarker.ReadAsync(target).ConfigureAwait(false) is { } marker)
+            return marker.IsOf(backup)
+                ? marker
+                : throw marker.OfAnother(store, $"run: DROP SCHEMA {store.Schema} CASCADE");
+        var incarnations = tables.Contains("ac_life")
+            ? await target
+                .Db.ReadAsync(row => row.GetInt64(0), $"SELECT id FROM {store.Table("ac_life")}")
+                .ConfigureAwait(false)
+            : [];
+        foreach (var id in incarnations)
+        {
+            if (await PostgresMembershipTable.IsLockedAsync(target.Db, id, inAnyDatabase: false).ConfigureAwait(false))
+                throw Restore.Runs(store);
+        }
+
+        throw new BackupException(
+            $"{StoreLocation.Describe(store)} has tables, which will not be overwritten. "
+                + $"Name another database, or run: ALTER SCHEMA {store.Schema} RENAME TO {store.Schema}_before"
+        );
+    }
+}

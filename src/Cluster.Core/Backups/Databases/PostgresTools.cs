@@ -1,0 +1,137 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using ActorCluster.Common;
+using Npgsql;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Runs <c>pg_dump</c> and <c>pg_restore</c>, without a shell.</summary>
+internal static partial class PostgresTools
+{
+    /// <summary>
+    /// Checks that a program has the server's major version, and returns that version. A newer <c>pg_dump</c> writes
+    /// dumps that neither version of <c>pg_restore</c> can load into that server.
+    /// </summary>
+    /// <exception cref="BackupException">The program has another major version.</exception>
+    public static async Task<int> ExpectVersionOfAsync(WholeStore store, string program, CancellationToken cancel)
+    {
+        var server = VersionOf(store);
+        using var versionOutput = new MemoryStream();
+        await ReadAsync(For(store, program), ["--version"], output => output.CopyToAsync(versionOutput, cancel), cancel)
+            .ConfigureAwait(false);
+        var found = MajorVersion().Match(System.Text.Encoding.UTF8.GetString(versionOutput.ToArray())).Groups[1].Value;
+        return found == server.ToString(CultureInfo.InvariantCulture)
+            ? server
+            : throw new BackupException(
+                $"{program} has version {found} and the server {server}, so the backup could not be restored. "
+                    + $"Put the programs of version {server} first on the PATH: "
+                    + $"apt-get install postgresql-client-{server}"
+            );
+    }
+
+    /// <summary>
+    /// Returns the program to run. If the PATH leads to Debian's <c>pg_wrapper</c>, which would choose the newest
+    /// installed version, it returns the path of the server's version instead.
+    /// </summary>
+    /// <param name="store">The database whose server version is needed.</param>
+    /// <param name="program">The program's name, which is returned in all other cases.</param>
+    public static string For(WholeStore store, string program)
+    {
+        var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Select(folder => Path.Combine(folder, program))
+            .FirstOrDefault(File.Exists);
+        var serverProgram = $"/usr/lib/postgresql/{VersionOf(store)}/bin/{Path.GetFileName(program)}";
+        return
+            onPath is not null
+            && File.Exists(serverProgram)
+            && File.ResolveLinkTarget(onPath, returnFinalTarget: true)?.Name == "pg_wrapper"
+            ? serverProgram
+            : program;
+    }
+
+    /// <summary>Runs a program and discards its output.</summary>
+    /// <param name="program">A path, or a name that is looked up on the PATH.</param>
+    /// <param name="store">
+    /// The database to connect to, or null for none. If several hosts are configured, the host of this connection is
+    /// used.
+    /// </param>
+    /// <param name="arguments">
+    /// The arguments. Every user of the machine can read them, so the database password is passed in the environment.
+    /// </param>
+    /// <param name="cancel">Kills the program.</param>
+    /// <exception cref="BackupException">The program is not installed, or failed.</exception>
+    public static async Task RunAsync(string program, WholeStore? store, string[] arguments, CancellationToken cancel)
+    {
+        var start = new ProcessStartInfo(program, ["--no-password", .. arguments]);
+        using var certificates = new LibpqCertificates();
+        if (store?.Db.Connection is NpgsqlConnection server)
+        {
+            var settings = new NpgsqlConnectionStringBuilder(store.Address.ConnectionString);
+            var password = await store.Address.Postgres.Login.PasswordAsync().ConfigureAwait(false);
+            foreach (
+                var (name, value) in LibpqSettings.Of(server, settings, password).Concat(certificates.Write(settings))
+            )
+            {
+                if (!string.IsNullOrEmpty(value))
+                    start.Environment[name] = value;
+            }
+
+            // libpq has no environment variable for the key's password.
+            start.ArgumentList.Insert(0, $"--dbname=connect_timeout=15 sslpassword={certificates.KeyPassword}");
+            foreach (var overridingVariable in (string[])["PGSERVICE", "PGHOSTADDR"])
+                start.Environment.Remove(overridingVariable);
+        }
+        FaultPoints.Pass("run", Path.GetFileName(program));
+        await RunAsync(start, output => output.CopyToAsync(Stream.Null, cancel), cancel).ConfigureAwait(false);
+        FaultPoints.Pass("after run", Path.GetFileName(program));
+    }
+
+    /// <summary>Runs a program that needs no server, and passes its output to a reader.</summary>
+    /// <inheritdoc cref="RunAsync(string, WholeStore?, string[], CancellationToken)" path="/exception" />
+    public static Task ReadAsync(
+        string program,
+        string[] arguments,
+        Func<Stream, Task> read,
+        CancellationToken cancel
+    ) => RunAsync(new ProcessStartInfo(program, arguments), read, cancel);
+
+    private static int VersionOf(WholeStore store) => ((NpgsqlConnection)store.Db.Connection).PostgreSqlVersion.Major;
+
+    private static async Task RunAsync(ProcessStartInfo start, Func<Stream, Task> read, CancellationToken cancel)
+    {
+        var program = Path.GetFileName(start.FileName);
+
+        // PGHOST is missing only in calls without a server. Without it, Debian's wrapper would choose the version of
+        // the local server, which may be unable to read the dump.
+        start.Environment.TryAdd("PGHOST", "localhost");
+        start.RedirectStandardError = true;
+        start.RedirectStandardOutput = true;
+        try
+        {
+            using var process = Process.Start(start)!;
+            using var killOnCancel = cancel.Register(process.Kill);
+            var errorOutput = process.StandardError.ReadToEndAsync(cancel);
+            await using (var output = process.StandardOutput.BaseStream)
+                await read(output).ConfigureAwait(false);
+            await process.WaitForExitAsync(cancel).ConfigureAwait(false);
+            if (process.ExitCode != 0)
+            {
+                var errors = (await errorOutput.ConfigureAwait(false)).ReplaceLineEndings(" ").Trim();
+                throw new BackupException($"{program} ended with {process.ExitCode}: {errors}");
+            }
+        }
+        catch (Win32Exception)
+        {
+            throw new BackupException(
+                $"{program} is not on the PATH. Install PostgreSQL's client programs, in the server's version: "
+                    + "apt-get install postgresql-client"
+            );
+        }
+    }
+
+    [GeneratedRegex(@"\) (\d+)")]
+    private static partial Regex MajorVersion();
+}

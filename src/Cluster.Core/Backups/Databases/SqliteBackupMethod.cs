@@ -1,0 +1,149 @@
+using ActorCluster.Files;
+using ActorCluster.Membership;
+using ActorCluster.Storage;
+using Microsoft.Data.Sqlite;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Backs up SQLite as a database file, and restores it by copying that file.</summary>
+internal sealed class SqliteBackupMethod : BackupMethod
+{
+    private const int SqliteFull = 13;
+
+    public override Task<int> CheckServerAsync(WholeStore source, CancellationToken cancel) => Task.FromResult(0);
+
+    public override async Task<SortedDictionary<string, long>> CopyAsync(
+        WholeStore source,
+        string file,
+        CancellationToken cancel
+    )
+    {
+        try
+        {
+            await source.Db.RunAsync("VACUUM INTO @file", ("file", file)).ConfigureAwait(false);
+        }
+        catch (SqliteException cause) when (cause.SqliteErrorCode == SqliteFull)
+        {
+            throw new BackupException(
+                $"The disk of {file} is full. It needs room for one more backup than the number that is kept."
+            );
+        }
+
+        using var copy = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
+        return await copy.RowsAsync().ConfigureAwait(false);
+    }
+
+    public override async Task VerifyAsync(Backup backup, CancellationToken cancel)
+    {
+        using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
+        if (await copy.TextAsync("PRAGMA integrity_check(1)").ConfigureAwait(false) is not "ok" and var damage)
+            throw new BackupException($"{backup.Copy} is damaged: {damage}");
+        await copy.ExpectAsync(backup.Manifest.Rows).ConfigureAwait(false);
+    }
+
+    public override async Task ReadPiecesAsync(
+        Backup backup,
+        IReadOnlySet<string> files,
+        Action<FilePiece> found,
+        CancellationToken cancel
+    )
+    {
+        using var copy = await WholeStore.OfFileAsync(backup.Copy).ConfigureAwait(false);
+        foreach (var file in files)
+        {
+            await copy
+                .Db.ReadAsync(
+                    row =>
+                    {
+                        cancel.ThrowIfCancellationRequested();
+                        found(new FilePiece(file, row.GetInt32(0), row.GetFieldValue<byte[]>(1)));
+                        return true;
+                    },
+                    $"SELECT part, data FROM {FileTables.PiecesName} WHERE file = @file",
+                    ("file", file)
+                )
+                .ConfigureAwait(false);
+        }
+    }
+
+    public override async Task<bool> HasTablesOfAsync(Backup backup, StoreAddress store)
+    {
+        var file = FileOf(store);
+        if (await ReadMarkerAsync(store).ConfigureAwait(false) is { } marker)
+            return marker.IsOf(backup) ? true : throw marker.OfAnother(store, $"delete {file}*");
+        if (SqliteMembershipTable.IsAnyLocked(store))
+            throw Restore.Runs(store);
+
+        // SQLite would replay a leftover log into the new file.
+        if (Array.Find([file, $"{file}-wal", $"{file}-shm", $"{file}-journal"], Path.Exists) is { } existing)
+            throw new BackupException(
+                $"{existing} already exists and will not be overwritten. Move {file}* elsewhere, or name another file."
+            );
+        return false;
+    }
+
+    public override async Task<IReadOnlyList<string>> RestoreAsync(
+        Backup backup,
+        StoreAddress store,
+        IReadOnlyList<Migration> schema,
+        CancellationToken cancel
+    )
+    {
+        var file = FileOf(store);
+        var temporary = $"{file}.restoring";
+        try
+        {
+            Disk.DeleteFile($"{temporary}-journal"); // A killed run may have left this journal.
+            var ownerOnly = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
+            if (!OperatingSystem.IsWindows())
+                ownerOnly.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            await File.Open(temporary, ownerOnly).DisposeAsync().ConfigureAwait(false);
+            await using (var copy = File.OpenRead(backup.Copy))
+                await Disk.WriteAsync(temporary, copy, copy.Length, cancel).ConfigureAwait(false);
+            using (var target = await WholeStore.OfFileAsync(temporary, writes: true).ConfigureAwait(false))
+            {
+                await using var transaction = await target.Db.BeginAsync().ConfigureAwait(false);
+                await Restore.EndIncarnationsAsync(target).ConfigureAwait(false);
+                await RestoreMarker.WriteAsync(target, backup, hasTables: true).ConfigureAwait(false);
+                await transaction.CommitAsync().ConfigureAwait(false);
+            }
+
+            Disk.FlushFile(temporary);
+            Disk.Rename(temporary, file);
+            return [];
+        }
+        finally
+        {
+            if (File.Exists(temporary))
+                Disk.DeleteFile(temporary);
+        }
+    }
+
+    /// <summary>
+    /// Returns the database's path with links resolved, because SQLite keeps its log beside a link's target.
+    /// </summary>
+    private static string FileOf(StoreAddress store) => StoreLocation.RealPathOf(SqliteEngine.PathOf(store));
+
+    /// <summary>
+    /// Reads the restore marker, or returns null if there is none. It also returns null for a file that is damaged or
+    /// not a database, since a restore often has to replace such a file.
+    /// </summary>
+    private static async Task<RestoreMarker?> ReadMarkerAsync(StoreAddress store)
+    {
+        var file = FileOf(store);
+        if (!File.Exists(file))
+            return null;
+        try
+        {
+            // Only a writable connection can roll back what a killed run has left in the journal.
+            using var target = await WholeStore
+                .OpenAsync(store, writes: File.Exists($"{file}-journal"))
+                .ConfigureAwait(false);
+            return await RestoreMarker.ReadAsync(target).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (StoreErrors.DamageIn(cause) is not null)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using ActorCluster.Leases;
+using ActorCluster.Persistence;
+using ActorCluster.Storage;
+using Npgsql;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Copies an SQLite database into PostgreSQL, for a cluster that has outgrown one machine.</summary>
+internal static class SqliteToPostgres
+{
+    /// <summary>The prefix of the sample server's tables. Their definitions are valid in both databases.</summary>
+    private const string SamplePrefix = "sample_";
+
+    /// <summary>
+    /// Returns whether a table belongs to the cluster or the sample server, and not to the application.
+    /// </summary>
+    public static bool IsOurs(string table) =>
+        table.StartsWith("ac_", StringComparison.Ordinal) || table.StartsWith(SamplePrefix, StringComparison.Ordinal);
+
+    /// <summary>
+    /// Copies the tables into an empty schema, inside the caller's transaction. Returns the names of the application's
+    /// tables, which were left out.
+    /// </summary>
+    public static async Task<IReadOnlyList<string>> CopyAsync(
+        string file,
+        WholeStore target,
+        IReadOnlyList<Migration> schema
+    )
+    {
+        using var source = await WholeStore.OfFileAsync(file).ConfigureAwait(false);
+        var tables = await source.TablesAsync().ConfigureAwait(false);
+        await Migrations.ApplyAsync(target.Db, target.Address, [.. schema, LeaseTable.Schema]).ConfigureAwait(false);
+        // Keep only the source's migration records, so that the first node runs the remaining migrations on the copied
+        // rows.
+        await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
+        foreach (var table in tables.Where(t => t.StartsWith(SamplePrefix, StringComparison.Ordinal)))
+            await target
+                .Db.RunAsync(
+                    await source
+                        .TextAsync("SELECT sql FROM sqlite_master WHERE name = @table", ("table", table))
+                        .ConfigureAwait(false)
+                )
+                .ConfigureAwait(false);
+        var leftOut = tables
+            .Except(await target.TablesAsync().ConfigureAwait(false))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (leftOut.Find(t => t.StartsWith("ac_", StringComparison.Ordinal)) is { } unknown)
+            throw new BackupException($"The table {unknown} belongs to a newer release. Use the tool of that release.");
+        foreach (var table in tables.Except(leftOut))
+            await CopyAsync(source, target, table).ConfigureAwait(false);
+        var journal = target.Address.Table(JournalSchema.Journal);
+        await target
+            .Db.RunAsync(
+                $"SELECT setval(pg_get_serial_sequence(@journal, 'ordering'), max(ordering)) FROM {journal}",
+                ("journal", journal)
+            )
+            .ConfigureAwait(false);
+        return leftOut;
+    }
+
+    private static async Task CopyAsync(WholeStore source, WholeStore target, string table)
+    {
+        var targetTable = target.Address.Table(WholeStore.Quoted(table));
+
+        // Remove the initial rows that the migrations have inserted.
+        await target.Db.RunAsync($"DELETE FROM {targetTable}").ConfigureAwait(false);
+        await using var select = source.Db.Command($"SELECT * FROM {WholeStore.Quoted(table)}");
+        using var rows = select.ExecuteReader();
+        var columns = string.Join(
+            ", ",
+            Enumerable.Range(0, rows.FieldCount).Select(i => WholeStore.Quoted(rows.GetName(i)))
+        );
+        Type[] types;
+        using (var probe = target.Db.Command($"SELECT {columns} FROM {targetTable}"))
+        using (var shape = probe.ExecuteReader())
+            types = [.. Enumerable.Range(0, shape.FieldCount).Select(shape.GetFieldType)];
+        using var import = ((NpgsqlConnection)target.Db.Connection).BeginBinaryImport(
+            $"COPY {targetTable}({columns}) FROM STDIN (FORMAT BINARY)"
+        );
+        while (rows.Read())
+        {
+            import.StartRow();
+            for (var i = 0; i < types.Length; i++)
+            {
+                if (rows.IsDBNull(i))
+                    import.WriteNull();
+                else
+                    import.Write(Convert.ChangeType(rows.GetValue(i), types[i], null));
+            }
+        }
+        import.Complete();
+    }
+}

@@ -1,0 +1,30 @@
+using ActorCluster.Files;
+
+namespace ActorCluster.Backups;
+
+/// <summary>
+/// Provides the expected hash of each file. For a file that was stored without a hash, it is taken from the backups. An
+/// upload never changes, so the oldest backup wins if they disagree.
+/// </summary>
+internal sealed class FileHashes(IEnumerable<Backup> backups)
+{
+    private readonly Lazy<Dictionary<string, string>> _hashesFromBackups = new(() =>
+        backups.OrderBy(backup => backup.Manifest.MadeAt).SelectMany(In).DistinctBy(entry => entry.Id).ToDictionary()
+    );
+
+    public static FileHashes None { get; } = new([]);
+
+    /// <summary>
+    /// Returns the hashes of a backup's files, inside and outside its database. A list that has changed proves nothing
+    /// and is ignored.
+    /// </summary>
+    public static IEnumerable<(string Id, string Sha256)> In(Backup backup) =>
+        new BackupFiles(backup.Folder).EntriesIfSound(backup.Manifest.Files).Concat(DatabaseFileList.Of(backup) ?? []);
+
+    /// <summary>Returns the expected hash of a file, or null if it is unknown.</summary>
+    public string? Of(StoredFile file) =>
+        file.HasHash ? file.Sha256 : _hashesFromBackups.Value.GetValueOrDefault(file.Id);
+
+    /// <summary>Returns true if a hash is the expected one, or if the expected one is unknown.</summary>
+    public bool Accepts(StoredFile file, string sha256) => (Of(file) ?? sha256) == sha256;
+}

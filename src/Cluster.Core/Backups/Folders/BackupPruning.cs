@@ -1,0 +1,169 @@
+using ActorCluster.Files;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>The file copies that an older backup has and newer backups lack.</summary>
+/// <param name="OnlyCopies">The number of existing files of which this backup has the newest intact copy.</param>
+/// <param name="Sound">
+/// Among the files whose copies differ between backups, the ids that are intact in this backup.
+/// </param>
+/// <param name="Damaged">Among those files, the ids that are damaged in this backup.</param>
+internal sealed record BackupWorth(int OnlyCopies, IReadOnlySet<string> Sound, IReadOnlySet<string> Damaged);
+
+/// <summary>A backup that is kept although it exceeds the configured number.</summary>
+/// <param name="Folder">The backup's folder.</param>
+/// <param name="Why">The reason, as a clause that can follow "because".</param>
+/// <param name="IsOnlyHeld">
+/// Whether it is only kept because a restore is reading it. The next pruning after that restore deletes it.
+/// </param>
+internal sealed record SparedBackup(string Folder, string Why, bool IsOnlyHeld = false);
+
+/// <summary>Deletes the older backups of a database.</summary>
+internal static class BackupPruning
+{
+    /// <summary>
+    /// Decides which backups are needed beyond the configured number. A backup is needed while it has the only copy of
+    /// a file, or proves that the copy in a kept backup is damaged.
+    /// </summary>
+    /// <param name="backups">The backups, the newest first.</param>
+    /// <param name="count">The number of backups that are kept in any case.</param>
+    /// <returns>For each of the remaining backups, the number of files that it is needed for.</returns>
+    public static List<int> NeedsOf(IEnumerable<BackupWorth> backups, int count)
+    {
+        HashSet<string> disputed = [];
+        List<int> needs = [];
+        foreach (var (position, backup) in backups.Index())
+        {
+            var needed = backup.OnlyCopies + backup.Sound.Count(disputed.Contains);
+            if (position < count || needed > 0)
+                disputed.UnionWith(backup.Damaged);
+            if (position >= count)
+                needs.Add(needed);
+        }
+
+        return needs;
+    }
+
+    /// <summary>
+    /// Deletes old backups of the same database until <paramref name="count"/> are left, including
+    /// <paramref name="made"/>. It also keeps, and returns, the backups that <see cref="NeedsOf"/> finds to be needed,
+    /// that have lost fewer events than all newer ones, or that a restore is reading.
+    /// </summary>
+    public static async Task<List<SparedBackup>> KeepAsync(
+        BackupShelf directory,
+        int count,
+        Backup made,
+        StoreAddress store
+    )
+    {
+        // A backup with a later time comes from a run that overtook this one, or from a wrong clock. It is neither
+        // counted nor deleted. A backup of a stale standby counts as the oldest.
+        var others = directory
+            .Of(made.Manifest.Store, made.Manifest.Origin)
+            .Where(old => old.Manifest.MadeAt < made.Manifest.MadeAt)
+            .OrderBy(old => old.Manifest.IsStale)
+            .ToList();
+        if (others.Count < count)
+            return [];
+        var needs = NeedsOf(await AssessAsync(others, made, store).ConfigureAwait(false), count - 1);
+        var fewestLost = others.Take(count - 1).Append(made).Min(kept => kept.Manifest.LostEvents);
+        List<SparedBackup> spared = [];
+        foreach (var (old, needed) in others.Skip(count - 1).Zip(needs))
+        {
+            // A backup of a stale standby is sorted last, but may be newer than the backups before it in this list.
+            var lostInNewer = old.Manifest.IsStale ? Math.Max(fewestLost, made.Manifest.LostEvents) : fewestLost;
+            if (old.Manifest.LostEvents < lostInNewer)
+                spared.Add(new(old.Folder, "it may have events that all newer backups have lost"));
+            else if (needed > 0)
+                spared.Add(new(old.Folder, $"no newer backup has {needed:N0} of its files"));
+            else if (!DeleteUnlessHeld(old))
+                spared.Add(new(old.Folder, "a restore reads it", IsOnlyHeld: true));
+            fewestLost = Math.Min(fewestLost, old.Manifest.LostEvents);
+        }
+
+        return spared;
+    }
+
+    private static bool DeleteUnlessHeld(Backup old)
+    {
+        try
+        {
+            if (old.IsHeld())
+                return false;
+            BackupShelf.Delete(old);
+            return true;
+        }
+        catch (IOException cause)
+            when (cause is DirectoryNotFoundException or FileNotFoundException && !Directory.Exists(old.Folder))
+        {
+            return true; // Another run has pruned it.
+        }
+    }
+
+    private static async Task<List<BackupWorth>> AssessAsync(List<Backup> others, Backup made, StoreAddress store)
+    {
+        var saved = FileHashes.In(made).Select(file => file.Id).ToHashSet();
+        using var contents = new FileContents(store);
+        var files = made.Manifest.Rows.ContainsKey(FileTables.ObjectsName)
+            ? await new FileInventory(contents)
+                .AllAsync()
+                .Where(file => !file.HasHash || !saved.Contains(file.Id))
+                .ToListAsync()
+                .ConfigureAwait(false)
+            : [];
+        var unsaved = files.FindAll(file => !saved.Contains(file.Id));
+        var withoutHash = files.Where(file => !file.HasHash).ToDictionary(file => file.Id);
+        var known = new FileHashes(others);
+        var damaged = others.ConvertAll(old =>
+            FileHashes
+                .In(old)
+                .Where(copy => withoutHash.TryGetValue(copy.Id, out var file) && !known.Accepts(file, copy.Sha256))
+                .Select(copy => copy.Id)
+                .ToHashSet()
+        );
+        var disputed = damaged.SelectMany(ids => ids).ToHashSet();
+        List<BackupWorth> assessments = [];
+        foreach (var (old, damagedInOld) in others.Zip(damaged))
+        {
+            var intact = FileHashes
+                .In(old)
+                .Select(copy => copy.Id)
+                .Where(disputed.Contains)
+                .Except(damagedInOld)
+                .ToHashSet();
+            assessments.Add(
+                new BackupWorth(await RemoveSavedAsync(unsaved, old, known).ConfigureAwait(false), intact, damagedInOld)
+            );
+        }
+
+        return assessments;
+    }
+
+    /// <summary>
+    /// Removes from the list the files of which a backup has an intact copy, and returns their number.
+    /// </summary>
+    /// <exception cref="IOException">A copy cannot be read, so nothing may be deleted.</exception>
+    private static async Task<int> RemoveSavedAsync(List<StoredFile> unsaved, Backup backup, FileHashes known)
+    {
+        if (unsaved.Count == 0)
+            return 0;
+        var copies = new BackupFiles(backup.Folder) { Known = known };
+        HashSet<StoredFile> intact =
+        [
+            .. await new DatabaseFileCopies(backup).AmongAsync(unsaved, known, default).ConfigureAwait(false),
+        ];
+        foreach (var file in unsaved)
+        {
+            // A copy that is missing from the index may still be the only copy.
+            var path = copies.PathOf(file.Id);
+            var isIntact = copies.HashFor(file) is { } hash
+                ? await BackupFiles.HasHashAsync(path, hash, default).ConfigureAwait(false)
+                : File.Exists(path);
+            if (isIntact)
+                intact.Add(file);
+        }
+
+        return unsaved.RemoveAll(intact.Contains);
+    }
+}

@@ -1,0 +1,79 @@
+using ActorCluster.Files;
+using ActorCluster.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Backups;
+
+/// <summary>
+/// Prunes the folder of the <see cref="BackupController"/>, and reports the backups that have to be kept beyond the
+/// configured number. Not thread-safe.
+/// </summary>
+internal sealed partial class ScheduledPruning(StoreAddress store, BackupShelf directory, int keep)
+{
+    private volatile bool _hasSpared;
+
+    /// <summary>The folder of the backup that was the newest at the last pruning.</summary>
+    private string? _prunedAfter;
+
+    public string? Warning =>
+        _hasSpared
+            ? "A backup is kept beyond Cluster:Backup:Keep, because it may have the only copy of a file or an event. "
+                + "The log names it. "
+                + "If such a file is lost or was given up, run: actorcluster files put-back FOLDER"
+            : null;
+
+    public void EndWarning() => _hasSpared = false;
+
+    /// <summary>
+    /// Prunes before a new backup, because after a manual backup or a restart the disk may have no room for another
+    /// one. A failure is only logged, so that it does not stop the new backup.
+    /// </summary>
+    public async Task MakeRoomAsync(
+        Backup newest,
+        int present,
+        FileContents? files,
+        ILogger log,
+        CancellationToken stop
+    )
+    {
+        if (newest.Folder == _prunedAfter || present <= keep)
+            return;
+        try
+        {
+            await newest.VerifyAsync(stop).ConfigureAwait(false);
+            await PruneAsync(newest, files, log).ConfigureAwait(false);
+        }
+        catch (Exception cause) when (cause is BackupException or IOException or UnauthorizedAccessException)
+        {
+            _prunedAfter = newest.Folder;
+            LogNotPruned(log, cause.Message);
+        }
+    }
+
+    /// <summary>
+    /// Prunes the older backups. A database whose file stores another database has adopted prunes nothing, because the
+    /// adopter may need those backups. The node warns about that state elsewhere.
+    /// </summary>
+    public async Task PruneAsync(Backup newest, FileContents? files, ILogger log)
+    {
+        if (files is not null && await new FileInventory(files).RetirementsAsync().ConfigureAwait(false) is not [])
+            return;
+        var spared = await BackupPruning.KeepAsync(directory, keep, newest, store).ConfigureAwait(false);
+        spared.RemoveAll(old => old.IsOnlyHeld);
+        foreach (var old in spared)
+            LogBackupKept(log, old.Folder, old.Why);
+        _hasSpared = spared.Count > 0;
+        _prunedAfter = newest.Folder;
+    }
+
+    [LoggerMessage(
+        1605,
+        LogLevel.Warning,
+        "No backup was pruned before the next one: {Reason}",
+        EventName = "NotPruned"
+    )]
+    private static partial void LogNotPruned(ILogger log, string reason);
+
+    [LoggerMessage(1603, LogLevel.Information, "The backup {Folder} is kept, because {Reason}.", EventName = "Spared")]
+    private static partial void LogBackupKept(ILogger log, string folder, string reason);
+}

@@ -1,0 +1,242 @@
+using ActorCluster.Entities;
+using ActorCluster.Files;
+
+namespace ActorCluster.Backups;
+
+/// <summary>
+/// Implements <c>actorcluster files put-back</c>: recovers lost or damaged files from backups, from previous copies, or
+/// from objects that the database does not know.
+/// </summary>
+/// <remarks>
+/// It starts from the files that the database has, so it never brings back a deleted or erased file. Nodes may run at
+/// the same time.
+/// </remarks>
+/// <param name="contents">The file contents of the database.</param>
+/// <param name="backups">The backups to search, in this order.</param>
+/// <param name="progress">Counts the recovered files, and counts as skipped those that could not be recovered.</param>
+internal sealed class FilePutBack(FileContents contents, IReadOnlyList<Backup> backups, FileTally progress)
+{
+    /// <summary>The value in <see cref="Replaceable"/> that matches every file id.</summary>
+    public const string All = "all";
+
+    private readonly Dictionary<string, (StoredFile File, string Reason)> _lost = [];
+    private readonly HashSet<string> _acceptedLosses = [];
+    private readonly Dictionary<string, IFileStore> _targets = [];
+    private FileHashes _known = FileHashes.None;
+
+    /// <summary>
+    /// Whether this is part of a restore. A restore checks only the last byte of each file, and stops if a store fails.
+    /// Otherwise each file is read completely, and the run continues with the other stores.
+    /// </summary>
+    public bool IsRestore { get; init; }
+
+    /// <summary>
+    /// The ids of files without a hash that are replaced if they differ from the backup, although the backup's copy may
+    /// be the damaged one.
+    /// </summary>
+    public IReadOnlySet<string> Replaceable { get; init; } = new HashSet<string>();
+
+    /// <inheritdoc cref="SpareCopies.Recognised" />
+    public IReadOnlyDictionary<string, string> Recognised { get; init; } = new Dictionary<string, string>();
+
+    private string NoCopyMessage =>
+        IsRestore ? "This backup has no sound copy." : "No backup that was searched has a sound copy.";
+
+    private List<StoredFile> StillLost => [.. _lost.Values.Select(lost => lost.File)];
+
+    /// <exception cref="HostException">The database or a file store failed.</exception>
+    /// <exception cref="BackupException">A backup's database cannot be read.</exception>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        await FindLostAsync(cancel).ConfigureAwait(false);
+        await ReportUnusableIdsAsync().ConfigureAwait(false);
+        progress.Begin("putting files back", _lost.Count);
+
+        // The copies in the backups' folders come first, because they have their own hashes and need no PostgreSQL
+        // program.
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
+            await RecoverFromFolderAsync(backup, cancel).ConfigureAwait(false);
+        foreach (var backup in backups.TakeWhile(_ => _lost.Count > 0))
+            await RecoverFromDatabaseAsync(backup, cancel).ConfigureAwait(false);
+        var spares = new SpareCopies(contents) { HashOf = _known.Of, Recognised = Recognised };
+        await RecoverFromStoresAsync(spares, cancel).ConfigureAwait(false);
+        foreach (var (file, reason) in _lost.Values)
+        {
+            var problem = $"{reason} {spares.DoubtAbout(file)}".TrimEnd();
+            var isAcceptedLoss = _acceptedLosses.Contains(file.Id) && !Recognised.ContainsKey(file.Id);
+            if (!isAcceptedLoss || (spares.HasFailed && !IsRestore))
+                progress.Skip(problem);
+            else if (!IsRestore)
+                progress.Note($"Given up: {problem}");
+        }
+    }
+
+    private async Task FindLostAsync(CancellationToken cancel)
+    {
+        if (!IsRestore)
+            _known = new FileHashes(backups);
+        var read = 0L;
+        await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
+        {
+            cancel.ThrowIfCancellationRequested();
+            progress.Begin($"looking for lost files, after {read++:N0} files");
+            if (IsRestore)
+                await CheckFileAsync(file, cancel).ConfigureAwait(false);
+            else
+                await progress.UnlessStoreFailsAsync(file, () => CheckFileAsync(file, cancel)).ConfigureAwait(false);
+        }
+    }
+
+    private async Task CheckFileAsync(StoredFile file, CancellationToken cancel)
+    {
+        var isChanged = false;
+        string? problem;
+        if (IsRestore)
+            problem = await contents.CheckAsync(file, cancel).ConfigureAwait(false);
+        else if (file.HasHash || _known.Of(file) is null)
+            problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
+        else
+            problem = await contents.TryReadAsync(file, 0, CompareWithBackupAsync, cancel).ConfigureAwait(false);
+
+        if (file.IsAccepted(problem))
+            _acceptedLosses.Add(file.Id);
+        if (problem is not null || (isChanged && Replaceable.Overlaps([file.Id, All])))
+            _lost[file.Id] = (file, $"{problem ?? file.Damaged} {NoCopyMessage}");
+        else if (isChanged)
+            progress.Skip($"{file.Damaged} If its download is damaged, add: --replace-changed {file.Id}");
+        else if (!IsRestore)
+            await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
+
+        async Task CompareWithBackupAsync(Stream content) =>
+            isChanged = !_known.Accepts(file, await BackupFiles.HashOfAsync(content, cancel).ConfigureAwait(false));
+    }
+
+    /// <summary>Reports the ids that the operator named but that cannot be acted on.</summary>
+    private async Task ReportUnusableIdsAsync()
+    {
+        foreach (var id in Recognised.Keys.Where(id => !_lost.ContainsKey(id)))
+            progress.Skip($"The file '{id}' is not lost, or is deleted.");
+        foreach (
+            var id in Replaceable.Select(id => id.ToLowerInvariant()).Where(id => id != All && !_lost.ContainsKey(id))
+        )
+        {
+            if (await new FileInventory(contents).FindAsync(id).ConfigureAwait(false) is not { } file)
+                progress.Skip($"There is no file '{id}'.");
+            else if (_known.Of(file) is null)
+                progress.Skip($"No backup that was named has the file {id}. Name the folder with all backups.");
+        }
+    }
+
+    private async Task RecoverFromFolderAsync(Backup backup, CancellationToken cancel)
+    {
+        var copies = new BackupFiles(backup.Folder) { Known = _known };
+        foreach (var file in StillLost.Where(file => copies.HashFor(file) is not null))
+        {
+            if (await copies.ProblemOfAsync(file, cancel).ConfigureAwait(false) is { } problem)
+            {
+                _lost[file.Id] = (file, problem);
+                _acceptedLosses.Remove(file.Id); // The operator has not accepted that this copy is bad.
+                continue;
+            }
+
+            await using var content = File.OpenRead(copies.PathOf(file.Id));
+            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+        }
+    }
+
+    private async Task RecoverFromDatabaseAsync(Backup backup, CancellationToken cancel)
+    {
+        var copies = new DatabaseFileCopies(backup);
+        var inside = await copies.AmongAsync(StillLost, _known, cancel).ConfigureAwait(false);
+        if (copies.HasChanged)
+            progress.Note(
+                $"{backup.Copy} may have had a lost file, but is missing or has changed, and is not searched."
+            );
+        await foreach (var (file, content) in copies.ReadAsync(inside, cancel).ConfigureAwait(false))
+            await PutBackAsync(file, content, cancel).ConfigureAwait(false);
+    }
+
+    private async Task RecoverFromStoresAsync(SpareCopies spares, CancellationToken cancel)
+    {
+        foreach (var file in StillLost)
+        {
+            if (await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is { } previous)
+                await RecoverAsync(previous, TargetStoreName(file)).ConfigureAwait(false);
+        }
+
+        await foreach (var unknown in spares.FindUnknownAsync(StillLost, cancel).ConfigureAwait(false))
+        {
+            if (_lost.ContainsKey(unknown.File.Id))
+                await RecoverAsync(unknown, unknown.Store).ConfigureAwait(false);
+        }
+
+        async Task RecoverAsync(SpareCopy copy, string store)
+        {
+            var file = copy.File;
+            try
+            {
+                var target = await ResolveTargetAsync(store).ConfigureAwait(false);
+                if (await spares.TryPutBackAsync(copy, target, cancel).ConfigureAwait(false))
+                    await MarkRecoveredAsync(file).ConfigureAwait(false);
+            }
+            catch (HostException cause) when (cause.FileStore is not null)
+            {
+                // Even a restore continues here. It must finish, or no node could ever write that store's marker.
+                SkipUnwritten(file, cause);
+            }
+        }
+    }
+
+    private async Task PutBackAsync(StoredFile file, Stream content, CancellationToken cancel)
+    {
+        try
+        {
+            var target = await ResolveTargetAsync(TargetStoreName(file)).ConfigureAwait(false);
+            await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            await MarkRecoveredAsync(file).ConfigureAwait(false);
+        }
+        catch (HostException cause) when (cause.FileStore is not null && !IsRestore)
+        {
+            SkipUnwritten(file, cause);
+        }
+    }
+
+    private void SkipUnwritten(StoredFile file, HostException cause)
+    {
+        _lost.Remove(file.Id);
+        progress.Skip($"The file {file.Id} has a sound copy, but that was not put back. {cause.Message}");
+    }
+
+    /// <summary>
+    /// Returns the store in which a file is put back. Files of a forgotten store count as files of the database, and
+    /// like those go to the store for new files.
+    /// </summary>
+    private string TargetStoreName(StoredFile file) =>
+        file.Store == DatabaseFileStore.Called ? contents.Stores.Preferred.Name : file.Store;
+
+    /// <summary>Returns the named store, or the database if files must not be put back into that store.</summary>
+    private async Task<IFileStore> ResolveTargetAsync(string store)
+    {
+        if (_targets.TryGetValue(store, out var target))
+            return target;
+        target = contents.Stores.Named(store);
+        if (
+            target is GuardedFileStore external
+            && (await external.StandingAsync().ConfigureAwait(false)).WhyNoPutBack is { } reason
+        )
+        {
+            progress.Note(reason);
+            target = contents.Stores.Database;
+        }
+
+        return _targets[store] = target;
+    }
+
+    private async Task MarkRecoveredAsync(StoredFile file)
+    {
+        _lost.Remove(file.Id);
+        await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
+        if (await contents.IsWantedAsync(file.Id).ConfigureAwait(false))
+            progress.Count(file.Bytes);
+    }
+}

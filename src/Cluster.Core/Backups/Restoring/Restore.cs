@@ -1,0 +1,106 @@
+using ActorCluster.Files;
+using ActorCluster.Leases;
+using ActorCluster.Storage;
+
+namespace ActorCluster.Backups;
+
+/// <summary>Creates a new database from a backup. It never overwrites an existing database.</summary>
+/// <remarks>
+/// No node starts on the database until its files are restored too, and a second run continues where the first one
+/// stopped.
+/// </remarks>
+/// <param name="backup">The backup to restore.</param>
+/// <param name="store">The database to create.</param>
+/// <param name="schema">
+/// The migrations that create the tables when a backup of SQLite is restored into PostgreSQL.
+/// </param>
+internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<Migration> schema)
+{
+    /// <summary>The minimum amount by which a restore raises each fencing token.</summary>
+    private const long MinTokenIncrease = 1_000;
+
+    /// <summary>Restores the files; null to restore only the database.</summary>
+    public FileRestore? Files { get; init; }
+
+    public FileTally Tally { get; init; } = new();
+
+    /// <summary>
+    /// Whether the tables have been restored. A failure then leaves a database that waits for a second run.
+    /// </summary>
+    public bool HasBegun { get; private set; }
+
+    /// <returns>The names of the tables that were left out.</returns>
+    /// <exception cref="BackupException">
+    /// The backup is damaged, the target is in use, or a file store failed.
+    /// </exception>
+    public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancel)
+    {
+        if (backup.IsPostgres && backup.Manifest.Schema != store.Schema)
+            throw new BackupException(
+                $"The backup was made from the PostgreSQL schema {backup.Manifest.Schema}. "
+                    + $"Specify a PostgreSQL database with Search Path={backup.Manifest.Schema}."
+            );
+        using var held = backup.Hold();
+        var method = BackupMethod.For(store.IsPostgres);
+
+        // Reject an occupied target before taking the lock, because the lock leaves a file behind.
+        await method.HasTablesOfAsync(backup, store).ConfigureAwait(false);
+        if (store.File is { } file)
+            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        await using var toolLock = await FileToolLock.TakeAsync(store).ConfigureAwait(false);
+        var hasTables = await method.HasTablesOfAsync(backup, store).ConfigureAwait(false);
+        if (Files is not null)
+            await BackupFiles.GuardAsync(() => Files.PrepareAsync(hasTables, cancel)).ConfigureAwait(false);
+
+        Tally.Begin("verifying the backup");
+        await backup.VerifyDatabaseAsync(cancel).ConfigureAwait(false);
+        Tally.Begin("restoring the database");
+        var leftOut = hasTables ? [] : await method.RestoreAsync(backup, store, schema, cancel).ConfigureAwait(false);
+        HasBegun = true;
+        if (Files is not null)
+            await BackupFiles.GuardAsync(() => Files.RunAsync(Tally, cancel)).ConfigureAwait(false);
+        cancel.ThrowIfCancellationRequested();
+        await RestoreMarker.RemoveAsync(store).ConfigureAwait(false);
+        return leftOut;
+    }
+
+    /// <summary>
+    /// Marks the node incarnations that were running at the time of the backup as downed, so that no node waits for
+    /// them. It also releases their controllers and leases, and marks the database as a copy.
+    /// </summary>
+    public static async Task EndIncarnationsAsync(WholeStore target)
+    {
+        var store = target.Address;
+        await target
+            .Db.RunAsync(
+                $"""
+                UPDATE {store.Table("ac_life")} SET state = 'Out', why = 'the store was restored'
+                WHERE state <> 'Out'
+                """
+            )
+            .ConfigureAwait(false);
+
+        // Other systems know the fencing tokens that were issued since the backup, including those after an earlier
+        // restore. No token runs ahead of the clock, so the current time is a safe new value.
+        var token = $"{store.Sql.Greatest}(token + {MinTokenIncrease}, {store.Sql.NowMs})";
+        await target
+            .Db.RunAsync($"UPDATE {store.Table("ac_controller")} SET node = '', life = 0, wanted = '', token = {token}")
+            .ConfigureAwait(false);
+        var tables = await target.TablesAsync().ConfigureAwait(false);
+        await BackupOrigin.RenewAsync(target).ConfigureAwait(false);
+
+        // This copy of the database is intentional, so nodes must not reject it as an accidental one.
+        if (tables.Contains(StoreOrigin.Table))
+            await target.Db.RunAsync($"DELETE FROM {store.Table(StoreOrigin.Table)}").ConfigureAwait(false);
+        if (tables.Contains(FileTables.OwnersName))
+            await target.Db.RunAsync(FileOwners.DisownAll(store)).ConfigureAwait(false);
+        if (tables.Contains(LeaseTable.Name))
+            await target
+                .Db.RunAsync($"UPDATE {store.Table(LeaseTable.Name)} SET life = 0, until = 0, token = {token}")
+                .ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the error for a target on which a cluster is running.</summary>
+    public static BackupException Runs(StoreAddress store) =>
+        new($"A cluster is running on {StoreLocation.Describe(store)}. Stop all its nodes first.");
+}

@@ -1,0 +1,75 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Files;
+
+/// <summary>
+/// Implements <c>actorcluster files move</c>: moves all files to one file store while the nodes are running. Each file
+/// is moved independently, so a second run continues where the first one stopped.
+/// </summary>
+/// <remarks>
+/// It does not delete the previous copies, because only the nodes know whether this cluster owns them.
+/// </remarks>
+internal sealed class FileMove(FileContents contents, IFileStore target, FileTally progress)
+{
+    private const int MaxParallelMoves = 4;
+
+    /// <summary>
+    /// Moves the files. A file whose content cannot be read stays where it is, and is counted as skipped or unreached.
+    /// </summary>
+    /// <exception cref="HostException">The database or the target store failed.</exception>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        var inventory = new FileInventory(contents);
+        var usage = await inventory.UseAsync().ConfigureAwait(false);
+        progress.Begin("moving", usage.Sum(store => store.Store == target.Name ? store.Borrowed : store.Files));
+        var files = await inventory.NotInAsync(target).ConfigureAwait(false);
+        await Parallel
+            .ForEachAsync(
+                files,
+                new ParallelOptions { MaxDegreeOfParallelism = MaxParallelMoves, CancellationToken = cancel },
+                (file, stop) => new(progress.UnlessStoreFailsAsync(file, () => MoveAsync(file, stop)))
+            )
+            .ConfigureAwait(false);
+    }
+
+    private async Task MoveAsync(StoredFile file, CancellationToken cancel)
+    {
+        if (file.IsGivenUp && await TryMoveWithoutContentAsync(file, cancel).ConfigureAwait(false))
+            return;
+
+        // The database holds only one copy of a file, and the copy that this move overwrites may be the last intact
+        // one. In that case, verify the source first.
+        var problem =
+            target is DatabaseFileStore
+            && await new SpareCopies(contents).HasFormerAsync(file, cancel).ConfigureAwait(false)
+                ? await contents.ReadWholeAsync(file, cancel).ConfigureAwait(false)
+                : null;
+        problem ??= await contents.TryReadAsync(file, 0, CopyAsync, cancel).ConfigureAwait(false);
+        if (problem is not null)
+            progress.Skip(problem);
+
+        async Task CopyAsync(Stream content)
+        {
+            await contents.ReplaceAsync(file.Id, content, file.Bytes, target, cancel).ConfigureAwait(false);
+            await FileGiveUp.UndoAsync(contents.Tables, file).ConfigureAwait(false);
+            progress.Count(file.Bytes);
+        }
+    }
+
+    /// <summary>
+    /// Detaches a given-up file from its store, so that the file does not keep that store in use. Returns false if the
+    /// file may be intact or has an intact copy, and must therefore be moved normally.
+    /// </summary>
+    private async Task<bool> TryMoveWithoutContentAsync(StoredFile file, CancellationToken cancel)
+    {
+        var spares = new SpareCopies(contents);
+        var problem = await contents.CompareAsync(file, cancel).ConfigureAwait(false);
+        if (!file.IsLoss(problem) || await spares.FindFormerAsync(file, cancel).ConfigureAwait(false) is not null)
+            return false;
+        if (spares.DoubtAbout(file) is { } doubt)
+            progress.Skip($"{problem} {doubt}");
+        else
+            await contents.ReturnToPiecesAsync(file.Id).ConfigureAwait(false);
+        return true;
+    }
+}

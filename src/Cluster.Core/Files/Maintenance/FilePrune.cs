@@ -1,0 +1,82 @@
+using ActorCluster.Entities;
+
+namespace ActorCluster.Files;
+
+/// <summary>
+/// Implements <c>actorcluster files prune</c>: deletes the objects that the database does not know. Calls throw
+/// <see cref="HostException"/>.
+/// </summary>
+internal sealed class FilePrune(FileContents contents, FileTally progress)
+{
+    /// <summary>Whether to also prune a store that had objects before this database began to use it.</summary>
+    public bool DespiteEarlierUse { get; init; }
+
+    /// <summary>Whether to prune even though an unknown object may be the only copy of a lost file.</summary>
+    public bool DespiteLostFiles { get; init; }
+
+    /// <summary>Returns the reason why pruning must not run, or null if it may.</summary>
+    public async Task<string?> ObstacleAsync(CancellationToken cancel)
+    {
+        foreach (var store in contents.Stores.Others)
+        {
+            if ((await store.StandingAsync().ConfigureAwait(false)).WhyNoPrune(DespiteEarlierUse) is { } reason)
+                return reason;
+        }
+
+        if (DespiteLostFiles)
+            return null;
+
+        // A move gives an object a new key. After a restore from before the move, an unknown object may therefore be a
+        // file's only copy.
+        var spares = new SpareCopies(contents);
+        var unknown = await spares.DescribeUnknownAsync(cancel).ConfigureAwait(false);
+        var hashes = unknown.Select(found => found.Sha256).ToHashSet();
+        var lengths = unknown.Select(found => found.Bytes).ToHashSet();
+        await foreach (var file in new FileInventory(contents).AllAsync().ConfigureAwait(false))
+        {
+            if (contents.Stores.IsOutOfReach(file.Store))
+                continue; // The CLI cannot move files out of an application's store, so they have no copies.
+            var mayHaveCopy =
+                (file.HasHash ? hashes.Contains(file.Sha256) : lengths.Contains(file.Bytes))
+                || spares.DoubtAbout(file) is not null;
+            if (file.IsGivenUp && !mayHaveCopy)
+                continue;
+            var check = mayHaveCopy ? contents.CompareAsync(file, cancel) : contents.CheckAsync(file, cancel);
+            if (await check.ConfigureAwait(false) is not { } problem)
+                continue;
+            return $"{problem} An unknown object may be its only sound copy, as after a restore from before a move. "
+                + "Run put-back with all stores, or restore a later backup. "
+                + "To delete the unknown objects anyway, add --despite-lost-files.";
+        }
+
+        return null;
+    }
+
+    /// <summary>Deletes or counts the unknown objects of all stores.</summary>
+    /// <param name="deletes">True to delete the objects, false to only count them.</param>
+    /// <param name="cancel">Stops the run.</param>
+    public async Task RunAsync(bool deletes, CancellationToken cancel)
+    {
+        foreach (var store in contents.Stores.Others)
+        {
+            await foreach (var key in contents.Strays.InAsync(store, cancel).ConfigureAwait(false))
+            {
+                try
+                {
+                    if (deletes)
+                        await store.DeleteAsync(key, cancel).ConfigureAwait(false);
+                    progress.Count(bytes: 0);
+                }
+                catch (HostException cause) when (cause.IsOfOneObject)
+                {
+                    progress.Skip(cause.Message);
+                }
+            }
+        }
+
+        if (!deletes || progress.Skipped > 0)
+            return;
+        foreach (var store in contents.Stores.Others)
+            await store.EndEarlierUseAsync().ConfigureAwait(false);
+    }
+}

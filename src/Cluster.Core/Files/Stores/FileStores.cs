@@ -1,0 +1,186 @@
+using ActorCluster.Common;
+using ActorCluster.Entities;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Files;
+
+/// <summary>
+/// The file stores that are configured in this process, by name. Thread-safe after <see cref="Configure"/>.
+/// </summary>
+internal sealed class FileStores(FileTables tables, FileOwners owners) : IDisposable
+{
+    /// <summary>The capability that a node announces if it can read files outside the database.</summary>
+    public const string Capability = "actorcluster:files";
+
+    private readonly Dictionary<string, GuardedFileStore> _external = new(StringComparer.OrdinalIgnoreCase);
+    private IFileStore? _s3;
+
+    public DatabaseFileStore Database { get; } = new(tables);
+
+    /// <summary>All stores except the database.</summary>
+    public IReadOnlyCollection<GuardedFileStore> Others => _external.Values;
+
+    /// <summary>The store for new files, which <see cref="FileStoreOptions.Store"/> names.</summary>
+    public IFileStore Preferred => field ??= Named(Options.Store);
+
+    /// <summary>Set to true when <see cref="Recorded"/> is asked for a store that is not configured.</summary>
+    public bool WasAskedForUnknown { get; set; }
+
+    public FileStoreOptions Options { get; private set; } = new();
+
+    /// <summary>Creates the stores that the settings describe, and adds the application's stores.</summary>
+    /// <param name="options">The validated settings.</param>
+    /// <param name="s3">The factory of the S3 store, or null if the application has not added the S3 package.</param>
+    /// <param name="own">The application's own stores.</param>
+    /// <exception cref="ClusterStartException">The settings name a store that does not exist.</exception>
+    public void Configure(FileStoreOptions options, S3Support? s3, IEnumerable<IFileStore> own)
+    {
+        Options = options;
+        if (options.Folder.Length > 0)
+            Add(new FolderFileStore(options.Folder));
+        if (options.S3.Bucket.Length > 0)
+        {
+            _s3 = s3?.Create(options.S3)
+                ?? throw new ClusterStartException(
+                    "Cluster:Files:S3 is set; reference the package ActorCluster.Files.S3, "
+                        + "and call services.AddS3FileStore()."
+                );
+            Add(_s3);
+        }
+
+        foreach (var store in own)
+            Add(store);
+        if (Find(options.Store) is null)
+            throw new ClusterStartException($"Cluster:Files:Store is '{options.Store}'; {AvailableStoresHint}");
+    }
+
+    /// <summary>Returns the store with the given name.</summary>
+    /// <exception cref="HostException">This process has no such store.</exception>
+    public IFileStore Named(string name) =>
+        Find(name)
+        ?? throw HostException.OfFileStore(
+            name,
+            $"The file store '{name}' is not configured here; {AvailableStoresHint}"
+        );
+
+    /// <summary>
+    /// Returns a store whose name was read from the database. Such a store may no longer exist, so the error also
+    /// explains how to forget it.
+    /// </summary>
+    /// <inheritdoc cref="Named" path="/exception" />
+    public IFileStore Recorded(string name)
+    {
+        if (Find(name) is { } store)
+            return store;
+        WasAskedForUnknown = true;
+        throw HostException.OfFileStore(name, FaultOf(name)!);
+    }
+
+    /// <summary>
+    /// Returns why this process lacks a store that the database refers to, or null if it has the store.
+    /// </summary>
+    public string? FaultOf(string name)
+    {
+        if (Find(name) is not null)
+            return null;
+        return IsOutOfReach(name)
+            ? $"The tool cannot reach the application's file store '{name}'; see \"Your own store\" in docs/files.md."
+            : $"The file store '{name}' is not configured here; {AvailableStoresHint} {ForgetAdvice(name)}";
+    }
+
+    /// <summary>
+    /// Returns whether a store name belongs to an application's <see cref="IFileStore"/> instead of a built-in store.
+    /// </summary>
+    public static bool IsOfApplication(string name) =>
+        name is not (DatabaseFileStore.Called or FolderFileStore.Called or S3Options.StoreName);
+
+    /// <summary>
+    /// Returns whether no setting can give this process the store. The CLI cannot load an application's store.
+    /// </summary>
+    public bool IsOutOfReach(string name) => !owners.IsNode && IsOfApplication(name);
+
+    /// <summary>
+    /// Returns the names of the stores that have a <see cref="StoreMarker"/>: the cluster has used them and has not
+    /// forgotten them.
+    /// </summary>
+    public async Task<List<string>> MarkedAsync() =>
+        (
+            await tables.ReadAsync($"SELECT store FROM {tables.Markers}", row => row.GetString(0)).ConfigureAwait(false)
+        ).FindAll(PlainName.Is);
+
+    /// <summary>
+    /// Probes the built-in stores that have a marker. Returns why one of them cannot be searched, for example because
+    /// it is an empty mount point, or null if all can.
+    /// </summary>
+    public async Task<string?> WhyOneIsLackingAsync()
+    {
+        try
+        {
+            foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Where(name => !IsOfApplication(name)))
+                await ((GuardedFileStore)Recorded(name)).ProbeAsync().ConfigureAwait(false);
+            return null;
+        }
+        catch (HostException cause) when (cause.FileStore is not null)
+        {
+            return cause.Message;
+        }
+    }
+
+    /// <summary>Records in each store that this database has adopted it, which retires the previous database.</summary>
+    /// <returns>
+    /// The reasons why that failed for some stores, and whether a store that is configured here failed.
+    /// </returns>
+    public async Task<(List<string> Faults, bool HasGivenStoreFailed)> InheritAsync()
+    {
+        List<string> errors = [];
+        var hasFailed = false;
+        foreach (var name in (await MarkedAsync().ConfigureAwait(false)).Union(_external.Keys))
+        {
+            if (IsOutOfReach(name))
+            {
+                errors.Add(
+                    $"The tool cannot reach the store '{name}', "
+                        + "so nodes on the previous database could still delete there."
+                );
+                continue;
+            }
+
+            try
+            {
+                if (await ((GuardedFileStore)Named(name)).InheritAsync().ConfigureAwait(false) is { } reason)
+                    errors.Add(reason);
+            }
+            catch (HostException cause) when (cause.FileStore is not null)
+            {
+                hasFailed |= _external.ContainsKey(name);
+                errors.Add(
+                    $"The previous database can still delete in the store '{name}'. "
+                        + "If that store is in use, run files adopt with it. "
+                        + cause.Message
+                );
+            }
+        }
+
+        return (errors, hasFailed);
+    }
+
+    public static string ForgetAdvice(string name) => $"If it is gone for good, run: actorcluster files forget {name}";
+
+    public void Dispose() => (_s3 as IDisposable)?.Dispose();
+
+    private string AvailableStoresHint =>
+        $"there is {string.Join(", ", _external.Keys.Prepend(Database.Name))}. "
+        + "Cluster:Files:Folder adds folder, and Cluster:Files:S3 adds s3.";
+
+    private IFileStore? Find(string name) =>
+        name.Equals(Database.Name, StringComparison.OrdinalIgnoreCase) ? Database : _external.GetValueOrDefault(name);
+
+    private void Add(IFileStore store)
+    {
+        if (!PlainName.Is(store.Name) || Find(store.Name) is not null)
+            throw new ClusterStartException(
+                $"A file store is named '{store.Name}'; {PlainName.Mend}, and no other store's name."
+            );
+        _external.Add(store.Name, new GuardedFileStore(store, tables, owners));
+    }
+}

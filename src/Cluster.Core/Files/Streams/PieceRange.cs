@@ -1,0 +1,23 @@
+namespace ActorCluster.Files;
+
+/// <summary>The whole pieces of a file that contain a requested byte range.</summary>
+/// <param name="Offset">The position of the range's first byte.</param>
+/// <param name="Length">The length of the range.</param>
+/// <param name="FileBytes">The length of the file.</param>
+internal sealed record PieceRange(long Offset, long Length, long FileBytes)
+{
+    /// <summary>The index of the first piece, from 0.</summary>
+    public int First => (int)(Offset / ForwardStream.PieceBytes);
+
+    /// <summary>The number of pieces.</summary>
+    public int Count => (int)((Offset + Length - 1) / ForwardStream.PieceBytes) - First + 1;
+
+    /// <summary>The position in the file at which the first piece begins.</summary>
+    public long Start => Offset - Skipped;
+
+    /// <summary>The total length of the pieces. A file's last piece may be shorter than the others.</summary>
+    public long Bytes => Math.Min((long)Count * ForwardStream.PieceBytes, FileBytes - Start);
+
+    /// <summary>The number of bytes in the first piece that precede the range.</summary>
+    public int Skipped => (int)(Offset % ForwardStream.PieceBytes);
+}
