@@ -32,9 +32,10 @@ await runCases({
   },
 
   'each rejection of a room or an account has a translation'() {
-    const ofRooms = read('Cluster.Core/Rooms/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
-    const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url));
-    const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+), ")\w+(?=")/g) ?? []);
+    const ofRooms = read('Cluster.Core/Rooms/Model/Api/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
+    const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url), { recursive: true })
+      .filter(file => file.endsWith('.cs'));
+    const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+),\s+")\w+(?=")/g) ?? []);
     const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand', 'NotOpen', 'WrongPiece', 'TooManyOpen'];
     assert.ok(ofRooms.length > 20 && ofAccounts.length > 15);
     for (const language of LANGUAGES) {

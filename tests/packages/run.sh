@@ -60,7 +60,7 @@ readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
-project readers/Manual "$(ours Gateway SignalR Files.S3 AI)
+project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
   <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"10.11.1\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
   $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
@@ -72,7 +72,7 @@ project readers/Manual "$(ours Gateway SignalR Files.S3 AI)
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
 awk -v to=readers/Manual -f "$here/snippets.awk" "$root"/README.md "$root"/docs/{getting-started,existing-cluster,guide,startup}.md \
   "$root"/docs/{controllers,users,authorization,tenants,custom-data,filters,feed,http-api,signalr,signalr-rooms,search,user-data,conferences,entities,files}.md \
-  "$root"/docs/{streaming,assistants,aspire}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
+  "$root"/docs/{streaming,assistants,aspire,akka,dotnet-client}.md "$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md
 for example in auction existing-cluster moderation shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done

@@ -5,7 +5,10 @@ inside && /^```/ {
   inside = 0
   if (whole) next
   file = to "/Example" ++count ".cs"
-  print "// " FILENAME ":" FNR "\nnamespace Example" count ";\nstatic class Example\n{" > file
+  print "// " FILENAME ":" FNR "\nnamespace Example" count ";" > file
+  # Inside the namespace, the client's types take precedence over the server's types of the same names.
+  if (FILENAME ~ /(dotnet-client|Client\/README)\.md$/) print "using ActorCluster.Client;" > file
+  print "static class Example\n{" > file
   print "static async Task RunAsync(AkkaConfigurationBuilder akka, WebApplicationBuilder builder, WebApplication app, IServiceProvider services," > file
   print "  IChatRooms rooms, IPresence presence, IConferences conferences, string[] args, CancellationToken cancel)\n{\n" statements "await Task.Yield();\n}\n}\n" types > file
   close(file)

@@ -49,6 +49,13 @@ public static class ClusterHost
             return ExitCodes.Left;
         }
 
+        // This check precedes the application's code, whose first call of a mismatched package may already fail.
+        if (PackageVersions.Mismatch is { } mismatch)
+        {
+            await Console.Error.WriteLineAsync(mismatch).ConfigureAwait(false);
+            return ExitCodes.Refused;
+        }
+
         using var stopped = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var onTerm = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var onInt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);

@@ -39,6 +39,7 @@ public static class ClusterServices
     public static IServiceCollection AddClusterServices(this IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
+        PackageVersions.Verify();
         if (services.Any(service => service.ServiceType == typeof(OptionsFeature)))
             return services;
 

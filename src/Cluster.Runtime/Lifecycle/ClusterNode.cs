@@ -72,6 +72,7 @@ internal sealed class ClusterNode
         Func<ControllerRegistry, MembershipFeature> createMembership
     )
     {
+        PackageVersions.Verify();
         var node = new ClusterNode(state, settings, createMembership);
         node.Doubts.AddRange(state.Options.Store.Doubts());
         s_nodes.Add(akka, node);

@@ -115,7 +115,7 @@ internal sealed class SignInOptions
                     ? "give HEADER=VALUE, for example X-Forwarded-Groups=chat-admins"
                     : null;
             default:
-                return "there is no such setting; docs/operations.md lists those of sign-in";
+                return "there is no such setting; docs/sample.md lists those of sign-in";
         }
     }
 }
